@@ -17,14 +17,18 @@ export const tokenCommand = onOwnDatabase<TokenRequest>({
   flags: {
     write: { ...onOff, help: 'the token may also change the members and send votes' },
     members: { ...onOff, help: 'the token also reads the members, with their addresses' },
-    'no-groups': { ...onOff, help: 'the token reads no meetings and decisions of groups' },
+    groups: {
+      ...onOff,
+      help: 'the token also reads the meetings and decisions of groups, such as the board',
+    },
+    'no-groups': { ...onOff, help: 'the token reads none of those, as by default' },
     revoke: { ...onOff, help: 'end the token of this name' },
   },
   parse(words, flags) {
     const asked = {
       name: words.join(' ').trim(),
       mayWrite: flags['write'] === true,
-      readsGroups: flags['no-groups'] !== true,
+      readsGroups: flags['groups'] === true && flags['no-groups'] !== true,
       readsMembers: flags['members'] === true,
       revokes: flags['revoke'] === true,
     }
@@ -41,9 +45,8 @@ export const tokenCommand = onOwnDatabase<TokenRequest>({
       return { text: 'the token is revoked', ok: true }
     }
     const entry = { actor: commandLine, act: actOfNewToken(asked) }
-    const groups = asked.readsGroups ? " It sees groups' decisions too, which -no-groups leaves out." : ''
     return {
-      aside: `This token ${asked.mayWrite ? 'reads and writes' : 'only reads'}.${groups} It is not shown again:`,
+      aside: `This token ${asked.mayWrite ? 'reads and writes' : 'only reads'}. It is not shown again:`,
       text: await sql.begin((tx) => performAct(tx, entry, () => createToken(tx, asked, null))),
       ok: true,
     }
@@ -57,7 +60,7 @@ function tokenLine({ name, mayWrite, readsGroups, readsMembers, maker, usedAt }:
     mayWrite ? 'writes' : 'reads',
     `made by ${maker === null ? 'the operator' : printable(maker)}`,
     used,
-    ...(readsGroups ? [] : ['without groups']),
+    ...(readsGroups ? ['with groups'] : []),
     ...(readsMembers ? ['with members'] : []),
   ].join('\t')
 }

@@ -17,7 +17,7 @@ export function programOf(club: Association, token: string) {
 }
 
 export const connectProgram = async (club: Association, name: string, mayWrite?: boolean) =>
-  programOf(club, (await club.ok('POST', '/tokens', { name, mayWrite })).token)
+  programOf(club, (await club.ok('POST', '/tokens', { name, mayWrite, readsGroups: true })).token)
 
 export const someVote = {
   title: 'A new boat',

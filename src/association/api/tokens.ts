@@ -22,7 +22,7 @@ export const tokenRoutes = [
     body: v.object({
       name: filledLine(maxTokenName),
       mayWrite: v.optional(v.boolean(), false),
-      readsGroups: v.optional(v.boolean(), true),
+      readsGroups: v.optional(v.boolean(), false),
       readsMembers: v.optional(v.boolean(), false),
     }),
     handle: async ({ transaction, caller, body }) => ({

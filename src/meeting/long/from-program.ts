@@ -10,13 +10,15 @@ import { conflictsIn } from '../voting/term-kinds.ts'
 import { longLimits, type LongTerms, type PlannedQuestion, usualTerms } from './data.ts'
 import { PlanFields } from './fields.ts'
 import { refuse } from '../model/rejections.ts'
-import { releaseVote } from './open.ts'
+import { forecast, releaseVote } from './open.ts'
 import { storePlan } from './plan.ts'
 import { longPresetNames, longPresets } from './presets.ts'
+import { hasTellingShares } from './put.ts'
 import { readVote, type Vote } from './read.ts'
 import { accepted } from './refused.ts'
 import { type KeyPlan, usualLeastBallots } from './secret/data.ts'
 import { planElection } from './secret/plan.ts'
+import { votersOn } from './secret/setup.ts'
 
 const Majority = v.union([
   v.string(),
@@ -44,6 +46,9 @@ export const ProgramPlanFields = v.strictObject({
 
 type ProgramPlan = v.InferOutput<typeof ProgramPlanFields>
 
+/** `offline` are the members who have neither an address nor an account. */
+type SentPlan = ProgramPlan & { keys: KeyPlan; offline: ReadonlySet<number> }
+
 function termsOf({ preset, terms: own = {} }: ProgramPlan): LongTerms {
   const base = preset ? longPresets[preset].terms : usualTerms
   if (Object.keys(own).length === 0) return base
@@ -67,23 +72,50 @@ async function holdVote(tx: TransactionSql, meeting: number): Promise<Vote> {
   return vote
 }
 
+/** As on the form: an election is secret where it can be, and otherwise has only totals. */
+async function proposeTerms(tx: TransactionSql, vote: Vote, sent: SentPlan): Promise<LongTerms> {
+  const { roll, questions } = await forecast(tx, vote)
+  const voters = votersOn(vote, roll)
+  const online = voters.filter((member) => !sent.offline.has(member)).length
+  const post = online < voters.length && { byPost: true }
+  const secret = {
+    ...usualTerms,
+    leastBallots: usualLeastBallots,
+    ...post,
+    ...sent.terms,
+    names: 'secret',
+  } as LongTerms
+  const canBeSecret =
+    online >= (secret.leastBallots ?? 0) &&
+    conflictsIn(secret).length === 0 &&
+    !questions.some((one) => hasTellingShares(vote, one, roll))
+  return canBeSecret ? secret : termsOf({ ...sent, terms: { ...sent.terms, names: 'totals' } })
+}
+
 /** Gives a new draft its terms and questions. Throws `Refused`. */
 export async function storeProgramPlan(
   tx: TransactionSql,
   meeting: number,
-  sent: ProgramPlan & { keys: KeyPlan },
+  sent: SentPlan,
   by: string,
 ): Promise<void> {
   const { text = '', nominationsUntil = null, keys } = sent
-  const terms = termsOf(sent)
   const questions = sent.questions.map(questionOf)
+  if (nominationsUntil !== null && !questions.some(({ nominees }) => nominees))
+    accepted(refuse('invalid', { field: 'nominationsUntil' }))
+  async function store(terms: LongTerms): Promise<void> {
+    const plan = accepted(readFields(PlanFields, { text, terms, nominationsUntil, questions }))
+    await storePlan(tx, await holdVote(tx, meeting), plan, by)
+  }
+  const isProposed =
+    !sent.preset && !sent.terms?.names && sent.questions.some(({ kind }) => kind === 'election')
+  // The proposal depends on the questions as they are put.
+  if (isProposed) await store(usualTerms)
+  const terms = isProposed ? await proposeTerms(tx, await holdVote(tx, meeting), sent) : termsOf(sent)
   // Whoever names tellers expects a secret vote.
   if (keys.holders === 'tellers' && terms.names !== 'secret')
     accepted(refuse('invalid', { field: 'tellers' }))
-  if (nominationsUntil !== null && !questions.some(({ nominees }) => nominees))
-    accepted(refuse('invalid', { field: 'nominationsUntil' }))
-  const plan = accepted(readFields(PlanFields, { text, terms, nominationsUntil, questions }))
-  await storePlan(tx, await holdVote(tx, meeting), plan, by)
+  await store(terms)
   await planElection(tx, meeting, terms.names === 'secret' ? keys : undefined, by)
 }
 

@@ -122,7 +122,8 @@ async function createDraft(tx: TransactionSql, vote: NewVote, by: string): Promi
   const period = await periodIn(tx, (await readSettings(tx)).zone ?? 'UTC', vote)
   const plan = { title, ...period, chairs, group, members: null, place: '', call: '' }
   const id = await createMeeting(tx, plan, null, vote.rulesOf ?? (await findUsualRules(tx, vote, group)))
-  await storeProgramPlan(tx, id, { ...vote, keys }, by)
+  const offline = new Set(members.flatMap(({ id, email, account }) => (email || account ? [] : id)))
+  await storeProgramPlan(tx, id, { ...vote, keys, offline }, by)
   return id
 }
 

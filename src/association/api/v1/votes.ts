@@ -2,7 +2,7 @@ import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import type { Program } from '../../../access/caller.ts'
 import { hashOf } from '../../../edge/tokens/secret.ts'
-import { type LongTerms, Refused } from '../../../meeting/api.ts'
+import { Refused } from '../../../meeting/api.ts'
 import type { ActivityActor } from '../../../secretariat/activity/record.ts'
 import { type MeetingOutline, readOutlines } from '../../outlines.ts'
 import { Refusal } from '../../refusal.ts'
@@ -54,24 +54,8 @@ function rethrowAsRefusal(error: unknown): never {
   throw new Refusal(error.status === 422 ? 400 : error.status, code, text, values)
 }
 
-async function readWarnings(
-  tx: TransactionSql,
-  { id, isForAll }: MeetingOutline,
-  { questions }: NewVote,
-  { readsGroups }: Program,
-): Promise<string[]> {
-  const warnings: string[] = []
-  const [{ terms }] = await tx<
-    [{ terms: LongTerms }]
-  >`select terms from plenum.long_vote where meeting_id = ${id}`
-  if (terms.names === 'shown' && questions.some(({ kind }) => kind === 'election'))
-    warnings.push(
-      'the minutes will say by name whom each voter chose or ranked: to avoid that, have this vote called off, and send it with terms.names "secret" or "totals"',
-    )
-  if (!isForAll && !readsGroups)
-    warnings.push("this token does not read groups' votes, so it will not see the result")
-  return warnings
-}
+const warningsOf = ({ isForAll }: MeetingOutline, { readsGroups }: Program): string[] =>
+  isForAll || readsGroups ? [] : ["this token does not read groups' votes, so it will not see the result"]
 
 export const newVoteRoute = programRoute({
   method: 'POST',
@@ -97,7 +81,7 @@ export const newVoteRoute = programRoute({
       const [meeting] = await readOutlines(tx, [sent.meeting])
       if (!meeting)
         throw new Refusal(409, 'voteErased', 'the vote that this Idempotency-Key has made was erased')
-      return { ...sent, meeting, warnings: await readWarnings(tx, meeting, body, program) }
+      return { ...sent, meeting, warnings: warningsOf(meeting, program) }
     })
   },
 })

@@ -27,7 +27,7 @@ import { readStatedShares } from './proofs.ts'
 import { type Election, readElection } from './read.ts'
 
 /** Those who get a credential. One ballot answers all questions, so only a chair without a vote can be left out. */
-const votersOn = ({ chair }: Vote, roll: Roll): MemberId[] =>
+export const votersOn = ({ chair }: Vote, roll: Roll): MemberId[] =>
   Array.from(entitledBy(roll)).filter((member) => member !== chair)
 
 export const weightsOn = (vote: Vote, roll: Roll): bigint[] =>

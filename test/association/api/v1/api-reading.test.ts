@@ -22,7 +22,7 @@ const electionBy = (method: string, answers = ['Pia', 'Quin']) => ({
 })
 
 test('a token without groups finds nothing of theirs, also once it is erased', async () => {
-  const website = await tokenWith('Website', '-no-groups')
+  const website = await tokenWith('Website')
   await decide(club, { chair: ada, meeting: { title: 'For all' } }, [])
   const { id } = await decide(club, { chair: ada, meeting: { title: 'Suspend Cy', group: 1 } }, [])
   async function assertLeftOut(list: string): Promise<void> {
@@ -46,14 +46,6 @@ test('the turnout of a running vote has two numbers, and is not given while its 
   await vote.timeUp()
   await vote.reaches('counted')
   assert.deepEqual(await read(), { turnout: null })
-})
-
-test('an election whose minutes will name each choice gets a warning', async () => {
-  const warningsOf = async (more: object) =>
-    (await writer.ok('POST', '/votes', { ...unmailed, ...more })).warnings.join()
-  assert.match(await warningsOf(electionBy('single')), /by name.*terms\.names/)
-  assert.equal(await warningsOf({ ...electionBy('single'), terms: { names: 'totals' } }), '')
-  assert.equal(await warningsOf({}), '')
 })
 
 test('only a token that was made for it reads the members, in a form that can be sent back', async () => {

@@ -149,6 +149,7 @@ export {
   unlistDecisions,
   decisionName,
   sharedNotesFor,
+  headingsInName,
   typedLine,
   wordedFor,
 } from './documents/decision-list.ts'

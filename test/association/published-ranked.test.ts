@@ -60,6 +60,8 @@ test('an STV result has the winners in the order of election, each with the tota
   assert.match(textsOf(later, 'li').join('\n'), /^2\. Eve Declined .*\nBen ✓ In place of Eve, who declined /m)
   assert.doesNotMatch(later, /<svg aria-hidden|Bars show/)
   assert.match(later, /counting the ballots again/)
+  assert.match(later, /Elected at stage 3 of the recount, with 3 votes.*Counted again without Eve/s)
+  assert.deepEqual(textsOf(later, 'tr').slice(-5, -2), ['Ann 7 4 4', 'Ben 3 3 3', 'Cy 1 1 –'])
   assert.doesNotMatch(later, /Is ill/)
 })
 

@@ -6,6 +6,7 @@ import {
   decisionLines,
   decisionName,
   figureTexts,
+  headingsInName,
   rankedFor,
   retitled,
   type SharedNotes,
@@ -23,6 +24,7 @@ import { type Body, indented, strong, warning } from './body.ts'
 
 type Told = Readonly<{
   subject: string
+  above: string | null
   wordsInName: string | null
   decision: WordedDecision
   ranked: Omit<RankedWording, 'count'> | null
@@ -51,8 +53,12 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
   const agreed = rows.map(({ decision }) => decision).filter(({ figures }) => figures === t('agreed'))
   // The one sentence would be false of an outcome that lacks figures for another reason.
   const isSaidOnce = agreed.length > 2 && rows.every(({ decision }) => decision.figures !== '')
-  const headings = rows.map(({ subject, decision, wordsInName }) =>
-    headingOf(subject, wordsInName ?? decision.words, wordsInName !== null),
+  // Decisions under the same items get those headings once.
+  const parents = rows.map(({ above }, place) =>
+    above && [rows[place - 1]?.above, rows[place + 1]?.above].includes(above) ? above : '',
+  )
+  const headings = rows.map(({ subject, decision, wordsInName }, place) =>
+    headingOf(subject.slice(parents[place]?.length), wordsInName ?? decision.words, wordsInName !== null),
   )
   const paragraphs = rows.map(({ decision, ranked, wordsInName }, place) => {
     const isQuotedAbove = (remark: string): boolean =>
@@ -68,9 +74,12 @@ function decisionParagraphs(rows: readonly Told[], language: Language): Body {
     const heading = headings[place] ?? []
     const lines = decisionLines({ ...decision, words, figures, remarks, warnings: [] }, language)
     const [first = '', ...rest] = [...heading, ...lines]
-    const isHeadedAbove = heading.length > 0 && heading[0] === headings[place - 1]?.[0]
+    const parent = parents[place] ?? ''
+    const isNewParent = parent !== (parents[place - 1] ?? '')
+    const isHeadedAbove = !isNewParent && heading.length > 0 && heading[0] === headings[place - 1]?.[0]
     return [
-      ...(isHeadedAbove ? [] : [strong(first)]),
+      ...(isNewParent ? [strong(parent.replace(/\s?: $/, ''))] : []),
+      ...(isHeadedAbove ? [] : [strong(parent ? `– ${first}` : first)]),
       ...rest.map(indented),
       ...decision.warnings.filter(({ lead }) => warnings.every((one) => one.lead !== lead)).map(warning),
     ]
@@ -89,7 +98,7 @@ export async function readMailedDecisions(
 ): Promise<Body> {
   const reader = isGuest ? 'public' : 'member'
   const rows = await sql<Told[]>`
-    select ${decisionName(sql)} subject, ${typedLine(sql)} "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
+    select ${decisionName(sql)} subject, ${headingsInName(sql)} above, ${typedLine(sql)} "wordsInName", ${wordedFor(sql, reader, language)} decision, "group", "isOfAll", is_corrected "isCorrected",
       ${sharedNotesFor(sql, reader, language)} shared, ${rankedFor(sql, language)} - 'count' ranked
     from plenum.decision d,
       (select ${bodyOf(sql, sql`m.id`)} "group", ${isForAll(sql)} "isOfAll" from membership_meeting m where m.id = ${id}) voters

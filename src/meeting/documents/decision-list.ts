@@ -1,5 +1,6 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Piles } from '../../counting/method.ts'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
 import type { Figures, RankedWording, WordedDecision } from '../../secretariat/result-data.ts'
 import { type Language, languageOf, languages } from '../../texts/languages.ts'
@@ -7,6 +8,7 @@ import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
 import { printedFacts } from '../minutes/printed.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
+import { readPiles } from '../store/ranked-papers.ts'
 import {
   type Decision,
   decisionsOf,
@@ -17,12 +19,16 @@ import {
 import { repetitionRemarks } from './decision/remarks.ts'
 import { decisionWording } from './decision/texts.ts'
 import { settleRewording } from './minutes/rewording.ts'
+import { votesOf } from './minutes/votes.ts'
 import { minutesTexts } from './minutes/wording.ts'
 import { rankedWordingOf } from './ranked-result.ts'
 import { figuresOf } from './result-figures.ts'
 import { threaded } from '../../db/threads/threaded.ts'
 
 type Translated<Value> = Record<string, Value>
+
+/** Those of ranked elections, by poll. Only a recount needs them. */
+type Ballots = ReadonlyMap<number, Piles>
 
 type Listed = {
   subject: string
@@ -33,6 +39,8 @@ type Listed = {
   worded?: Record<'member' | 'public', Translated<WordedDecision>> & {
     poll: number | null
     name: string
+    /** The start of the name that says under which items it stands. */
+    above?: string
     wordsInName?: string
     actRemarks?: Translated<string>
     /** Only a meeting's first row has them. */
@@ -59,6 +67,9 @@ function wordsInNameOf({ vote, verdict, words, name }: Decision): { wordsInName?
   return line && !line.endsWith('?') && `: ${name} (`.includes(`: ${line} (`) ? { wordsInName: line } : {}
 }
 
+const aboveOf = ({ name, subject }: Decision): { above?: string } =>
+  name !== subject && name.endsWith(subject) ? { above: name.slice(0, name.length - subject.length) } : {}
+
 /** For the field `outcome` of programs. Heads alone would mislead where shares decide. */
 function scoreOf({ vote, verdict }: Decision): string {
   const { kind, outcome } = vote?.poll.decision ?? {}
@@ -74,13 +85,17 @@ function soughtBy({ vote }: Decision): string[] {
   return [...names, item === null ? '' : (vote.item?.text ?? '')]
 }
 
-function rankedOf(facts: MinutesFacts, { vote }: Decision): Pick<Listed, 'ranked'> {
+function rankedOf(facts: MinutesFacts, { vote }: Decision, ballots: Ballots): Pick<Listed, 'ranked'> {
   if (!vote?.poll.decision?.outcome?.election?.ranked) return {}
-  return { ranked: inEachLanguage((one) => rankedWordingOf(vote, decisionWording(facts, one, 'public'))) }
+  return {
+    ranked: inEachLanguage((one) =>
+      rankedWordingOf(vote, ballots.get(vote.poll.id), decisionWording(facts, one, 'public')),
+    ),
+  }
 }
 
 /** A decision has one name for all readers, in the association's `ownLanguage`. */
-function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
+function decisionRowsOf(facts: MinutesFacts, ballots: Ballots, ownLanguage: Language): Listed[] {
   const forMembers = inEachLanguage((language) => decisionsOf(facts, language, 'member'))
   const forPublic = inEachLanguage((language) => decisionsOf(facts, language, 'public'))
   return forMembers.en.map((decision, place): Listed => {
@@ -96,6 +111,7 @@ function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
       worded: {
         poll: decision.vote?.poll.id ?? null,
         name: pick(forMembers, ownLanguage).name,
+        ...aboveOf(pick(forMembers, ownLanguage)),
         ...wordsInNameOf(pick(forMembers, ownLanguage)),
         ...(decision.actRemarks?.[0] && {
           actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
@@ -110,7 +126,7 @@ function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
         public: inEachLanguage((language) => wordingOf(pick(forPublic, language))),
       },
       figures: figuresOf(facts, decision.vote),
-      ...rankedOf(facts, decision),
+      ...rankedOf(facts, decision, ballots),
       hasCorrection: decision.hasCorrection,
       sought: soughtBy(decision),
     }
@@ -118,14 +134,14 @@ function decisionRowsOf(facts: MinutesFacts, ownLanguage: Language): Listed[] {
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
-function rowsOf(minutes: Minutes, ownLanguage: Language): Listed[] {
+function rowsOf(minutes: Minutes, ballots: Ballots, ownLanguage: Language): Listed[] {
   const facts = printedFacts(minutes)
   const whole = { subject: facts.meeting.name, wording: '', sought: [] }
   const saying = (key: 'invalid' | 'noDecisions'): Translated<string> =>
     inEachLanguage((language) => minutesTexts(language)(key))
   if (minutes.wrong.length > 0)
     return [{ ...whole, verdict: 'invalid', result: saying('invalid'), figures: null }]
-  const rows = decisionRowsOf(facts, ownLanguage)
+  const rows = decisionRowsOf(facts, ballots, ownLanguage)
   if (rows.length > 0) return rows
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
   return [{ ...whole, verdict, result: saying('noDecisions'), figures: figuresOf(facts) }]
@@ -173,6 +189,9 @@ export const sharedNotesFor = (
 /** SQL for the subject of decision `d` with its headings. */
 export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`
 
+/** SQL for the headings with which the name of decision `d` begins, up to their last colon; null without any. */
+export const headingsInName = (sql: ISql): PendingQuery<Row[]> => sql`d.worded ->> 'above'`
+
 /** SQL for the one line in which decision `d` was typed; null if it has other words. */
 export const typedLine = (sql: ISql): PendingQuery<Row[]> => sql`d.worded ->> 'wordsInName'`
 
@@ -190,7 +209,11 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
   const { facts } = minutes
   await settleRewording(tx, meeting, facts)
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
-  const decided = rowsOf(minutes, languageOf([language])).map(({ sought, ...row }) => ({
+  const printed = minutes.wrong.length > 0 ? facts : printedFacts(minutes)
+  const wasPassedOver =
+    minutes.wrong.length === 0 && votesOf(printed).some(({ passings }) => passings.length > 0)
+  const ballots: Ballots = wasPassedOver ? await readPiles(tx, meeting) : new Map()
+  const decided = rowsOf(minutes, ballots, languageOf([language])).map(({ sought, ...row }) => ({
     ...row,
     words: lexemesOf(
       [row.worded?.name ?? row.subject, row.wording, ...sought, facts.meeting.name, facts.long?.text].join(
@@ -206,7 +229,7 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
     words: lexemesOf(`${row.subject}\n${row.wording}`, language),
   }))
   const rows = [...decided, ...noted].map((row, place) => ({ ...row, place }))
-  const at = decidedAt(minutes.wrong.length > 0 ? facts : printedFacts(minutes))
+  const at = decidedAt(printed)
   const day = at.slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`

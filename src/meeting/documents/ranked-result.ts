@@ -1,10 +1,12 @@
 // Words a ranked count for the public page and for mails: where each candidate ended, and why.
+import type { Piles } from '../../counting/method.ts'
 import type { RankedCount, Stage } from '../../counting/ranked.ts'
 import { decisionTextsIn } from '../../secretariat/decisions.ts'
 import type { CountRow, CountTable, ExplainedCount, RankedWording } from '../../secretariat/result-data.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/vote-details.json' with { type: 'json' }
 import { namesOn } from '../voting/marks.ts'
+import { recountOf } from '../voting/succession.ts'
 import { lastStageRemarks } from './decision/figures.ts'
 import { winnersOf } from './decision/outcome.ts'
 import type { DecisionWording } from './decision/texts.ts'
@@ -22,6 +24,9 @@ type Fate = Readonly<{ candidate: number; notes: string[]; total?: number; first
 
 /** The part that differs between methods. `fates` has those who stood, the best first. */
 type MethodPart = Pick<ExplainedCount, 'quota' | 'legend' | 'workings'> & { fates: Fate[]; needed?: string }
+
+/** `notes` are for the successors, by name. */
+type Recount = Readonly<{ notes: [string, string][]; tables: CountTable[] }>
 
 type Figure = (votes: number | string | undefined) => string
 
@@ -197,8 +202,40 @@ function rowsOf(vote: Vote, fates: readonly Fate[], figure: Figure, wording: Dec
   return [...rows.filter(isAhead), ...rows.filter((row) => !isAhead(row))]
 }
 
+/** The stages of each count that has filled a freed seat, and what they say of the successors. */
+function recountsOf(vote: Vote, piles: Piles | undefined, wording: DecisionWording): Recount[] {
+  const { t, figureTexts } = wording
+  const { answers, decision } = vote.poll
+  const { election, outcome } = decision ?? {}
+  if (!decision || !piles || !outcome?.election) return []
+  const counted = { ...decision, answers, outcome: { ...outcome, election: { ...outcome.election, piles } } }
+  return vote.passings.flatMap((passing, n) => {
+    const { stages = [], elected = [] } = recountOf(counted, vote.passings.slice(0, n), passing) ?? {}
+    const successors = elected.filter((one) => passing.successors.includes(answers[one] ?? ''))
+    if (stages.length === 0 || successors.length === 0) return []
+    const figure = figureFor(stages, t)
+    const standing = [...answers.keys()].filter((one) => stages.some(({ votes }) => Number(votes[one]) > 0))
+    const order = [...new Set([...elected, ...standing])]
+    const [first, ...rest] = stageTables(answers, namesOn({ answers, election }), order, stages, t)
+    const lead = figureTexts('count.recount', { name: passing.name })
+    const notes = successors.map((one): [string, string] => {
+      const at = electedAt(stages, one)
+      return [
+        answers[one] ?? '',
+        figureTexts('count.inRecount', { stage: at + 1, votes: figure(stages[at]?.votes[one]) }),
+      ]
+    })
+    return first ? { notes, tables: [{ ...first, lines: [lead, ...first.lines] }, ...rest] } : []
+  })
+}
+
 /** Null where the figures could tell more than the first preferences may: with shares, or withheld counts. */
-function explainedCount(vote: Vote, count: RankedCount, wording: DecisionWording): ExplainedCount | null {
+function explainedCount(
+  vote: Vote,
+  count: RankedCount,
+  piles: Piles | undefined,
+  wording: DecisionWording,
+): ExplainedCount | null {
   const { t, figureTexts } = wording
   const { answers, decision } = vote.poll
   const { election, outcome } = decision ?? {}
@@ -216,20 +253,31 @@ function explainedCount(vote: Vote, count: RankedCount, wording: DecisionWording
   const method = t('election', { seats: election.seats, method: election.method })
   const ballots = outcome.of - outcome.blank
   const rows = rowsOf(vote, fates, figureFor(count.stages, t), wording)
+  const recounts = isRecounted ? recountsOf(vote, piles, wording) : []
+  const recounted = new Map(recounts.flatMap(({ notes }) => notes))
   return {
     quota: isRecounted ? null : quota,
-    workings,
+    workings: workings && {
+      ...workings,
+      tables: [...workings.tables, ...recounts.flatMap(({ tables }) => tables)],
+    },
     summary: `${figureTexts('count.ballots', { ballots })} ${method} ${needed}`.trim(),
     // The first count's bars could show a loser ahead of the successor.
-    rows: isRecounted ? rows.map((row) => ({ ...row, bar: null })) : rows,
+    rows: isRecounted
+      ? rows.map((row) => ({ ...row, note: recounted.get(row.name) ?? row.note, bar: null }))
+      : rows,
     legend: isRecounted
       ? [count.pairs && legend, figureTexts('count.recounted')].filter(Boolean).join(' ')
       : legend,
   }
 }
 
-/** Null unless the vote was counted by ranks. */
-export function rankedWordingOf(vote: Vote, wording: DecisionWording): RankedWording | null {
+/** Null unless the vote was counted by ranks. `piles` are its ballots, which the minutes lack. */
+export function rankedWordingOf(
+  vote: Vote,
+  piles: Piles | undefined,
+  wording: DecisionWording,
+): RankedWording | null {
   const { t, figureTexts } = wording
   const { ranked, elected = [] } = vote.poll.decision?.outcome?.election ?? {}
   if (!ranked) return null
@@ -243,6 +291,6 @@ export function rankedWordingOf(vote: Vote, wording: DecisionWording): RankedWor
   return {
     lastStage: lastStageRemarks(vote, wording).join(''),
     order: hasOrder ? figureTexts('count.order', { names: t.list(winners) }) : '',
-    count: explainedCount(vote, ranked, wording),
+    count: explainedCount(vote, ranked, piles, wording),
   }
 }

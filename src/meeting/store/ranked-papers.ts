@@ -14,6 +14,14 @@ type Row = {
   piles: Piles | null
 }
 
+/** The ballots of a meeting's ranked elections, by poll. */
+export async function readPiles(sql: ISql, meeting: number): Promise<ReadonlyMap<number, Piles>> {
+  const rows = await sql<{ id: number; piles: Piles }[]>`
+    select id, outcome -> 'election' -> 'piles' piles from plenum.poll
+    where meeting_id = ${meeting} and outcome -> 'election' ? 'piles'`
+  return new Map(rows.map(({ id, piles }) => [id, piles]))
+}
+
 /** Reads the papers of a ranked election as a BLT file; null unless the meeting has counted such a poll. */
 export async function readRankedPapers(
   sql: ISql,

@@ -1,10 +1,11 @@
 // Who takes a seat that a winner does not take (docs/reference/counting.md). Long votes, meetings and the verifier call this.
 
 import { neededOf } from '../../counting/majority.ts'
+import type { RankedCount } from '../../counting/ranked.ts'
 import { isRanked } from './ranks.ts'
 import { millionths } from '../../counting/shares.ts'
 import type { LaterFacts, Succession } from '../incidents/kinds.ts'
-import { holdersOf, type Passed, passable } from './seats.ts'
+import { holdersOf, type Passed, passable, type Passing } from './seats.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { entitledIn } from './needed.ts'
 import type { Deciding } from './outcome.ts'
@@ -74,6 +75,35 @@ export function withoutSeat(counted: Counted, earlier: readonly Passed[], name: 
   return { successors: [], tied, lots: [], hadNoSeat: true, ...runOffAmongRest(counted, taken, out) }
 }
 
+type Seating = Readonly<Record<'holders' | 'out', readonly string[]>>
+
+const seatingWithout = (
+  { answers, outcome }: Counted,
+  earlier: readonly Passed[],
+  name: string,
+  { unavailable = [], byRunOff = [] }: LaterFacts,
+): Seating => ({
+  holders: [...holdersOf(answers, outcome, earlier).filter((one) => one !== name), ...byRunOff],
+  out: [...earlier.map((one) => one.name), name, ...unavailable],
+})
+
+/** The ranked count by which a passing has filled its seats, for those who read the result. */
+export function recountOf(
+  counted: Counted,
+  earlier: readonly Passed[],
+  passing: Passing,
+): RankedCount | null {
+  const { answers, election, outcome } = counted
+  const piles = outcome.election?.piles
+  if (!election || !piles || !isRanked(election.method)) return null
+  const { holders, out } = seatingWithout(counted, earlier, passing.name, passing)
+  const placed = (some: readonly string[]): number[] =>
+    some.map((one) => answers.indexOf(one)).filter((n) => n >= 0)
+  const withdrawn = [...(election.withdrawn ?? []), ...placed(out)]
+  const terms = { ...election, method: election.method, withdrawn, seated: placed(holders) }
+  return electByRanks(terms, answers.length, piles, placed(passing.lots)).ranked ?? null
+}
+
 /**
  * Fills the seats that are free once `name` is passed over too. Returns null unless that name holds a seat or is tied
  * for one. `lot` picks one of a tie, or nobody if the tie stays open; `n` counts the lots.
@@ -83,12 +113,11 @@ export function successionOf(
   earlier: readonly Passed[],
   name: string,
   lot?: Lot,
-  { unavailable = [], byRunOff = [] }: LaterFacts = {},
+  later: LaterFacts = {},
 ): Succession | null {
   const { answers, election, outcome } = counted
   if (!election || !passable(answers, outcome, earlier).includes(name)) return null
-  const holders = [...holdersOf(answers, outcome, earlier).filter((one) => one !== name), ...byRunOff]
-  const out = [...earlier.map((one) => one.name), name, ...unavailable]
+  const { holders, out } = seatingWithout(counted, earlier, name, later)
   const standing = answers.filter((one, n) => !out.includes(one) && !election.withdrawn?.includes(n))
   const arePossible =
     holders.length <= election.seats &&
@@ -97,15 +126,15 @@ export function successionOf(
   const found = arePossible && fillSeats(counted, { holders, out }, lot)
   if (!found) return null
   const taken = [...holders, ...found.successors, ...found.tied]
-  return { ...found, successors: [...byRunOff, ...found.successors], ...runOffAmongRest(counted, taken, out) }
+  return {
+    ...found,
+    successors: [...(later.byRunOff ?? []), ...found.successors],
+    ...runOffAmongRest(counted, taken, out),
+  }
 }
 
 /** Fills the seats that `holders` leave free, with nobody who is `out`. */
-export function fillSeats(
-  counted: Counted,
-  { holders, out }: Readonly<Record<'holders' | 'out', readonly string[]>>,
-  lot?: Lot,
-): Succession | null {
+export function fillSeats(counted: Counted, { holders, out }: Seating, lot?: Lot): Succession | null {
   const { answers, election, outcome } = counted
   if (!election || !outcome.election) return null
   const { method, seats, withdrawn = [] } = election

@@ -69,6 +69,21 @@ test('a decision that was not announced says so, in the list too', async () => {
   assert.match(decisions.join(), /Item 4.2: Not announced/)
 })
 
+test('a doubt about the vote on an amendment names that amendment', async () => {
+  await openWith(motion('Fees', 'We pay ten.'))
+  await meeting.take('Fees')
+  const text = 'We pay five.'
+  await meeting.on('Fees', 'amend', { original: 'We pay ten.', text, title: 'Five' })
+  const terms = { purpose: 'amendment', question: 'Five?', text }
+  await meeting.hands('Five', won, terms)
+  await meeting.on('Five', 'annul', { reason: 'A slip' })
+  await meeting.hands('Five', lost, { ...terms, question: 'Five, again?' })
+  await meeting.hands('Fees', won)
+  await meeting.finish()
+  const [{ decision }] = (await club.ok('GET', '/decisions')).decisions
+  assert.match(decision.warnings[0].lead, /^Amendment 1\.1: .* annulled/)
+})
+
 test('of a joint vote and another on the same sub-item, the earlier points to the later', async () => {
   await openWith(...group('Kit', 'Oars', 'Ropes'), report('Paint'), ...subItems(rival('Red'), rival('Blue')))
   await meeting.hands('Oars', lost)

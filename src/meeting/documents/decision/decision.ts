@@ -57,12 +57,25 @@ function titleIfRestated(vote: Vote): string {
   return asPut && asPut !== vote.item && ownQuestion({ ...vote, item: asPut }) === '' ? asPut.title : ''
 }
 
+/** What holds only of an amendment's vote names that amendment, or it would be read as a doubt about the vote on the motion. */
+function besideOwn({ item }: Vote, notes: Notes, own: Notes, { t }: DecisionWording): Notes {
+  if (item?.kind !== 'amendment') return notes
+  const named = (text: string): string =>
+    t('labelled', { label: t('amendment', { label: item.label }), text })
+  return {
+    sentences: notes.sentences.map((one) => (own.sentences.includes(one) ? one : named(one))),
+    warnings: notes.warnings.map((one) =>
+      own.warnings.some(({ lead }) => lead === one.lead) ? one : { ...one, lead: named(one.lead) },
+    ),
+  }
+}
+
 /** It also gets the notes of `steps`, unless it has the same. */
 export function resultOf(vote: Vote, wording: DecisionWording, steps: readonly Vote[] = []): VoteResult {
   const { facts, reader } = wording
   const { at } = warningReader(facts, wording)
   const { warnings, ...own } = at(vote)
-  const ofSteps = steps.map(at)
+  const ofSteps = steps.map((step) => besideOwn(step, at(step), at(vote), wording))
   const sentences = [...new Set([own, ...ofSteps].flatMap((notes) => notes.sentences))]
   for (const warning of ofSteps.flatMap((notes) => notes.warnings))
     if (warnings.every(({ lead }) => lead !== warning.lead)) warnings.push(warning)

@@ -64,7 +64,7 @@ export async function findOrganiser(sql: ISql, cookie: string): Promise<Organise
 export async function findLinkedOrganiser(tx: ISql, link: string): Promise<number | null> {
   const [found] = await tx<{ id: number }[]>`
     select id from plenum.organiser where link_hash = ${hashOf(link)} or (id, email) in (
-      select organiser_id, address from ${unexpired(tx, 'organiser_link')} l where hash = ${hashOf(link)} for share)
+      select organiser_id, address from ${unexpired(tx, 'organiser_link')} l where hash = ${hashOf(link)} for update)
     for share`
   return found?.id ?? null
 }

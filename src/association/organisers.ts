@@ -39,7 +39,7 @@ export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
   return secret
 }
 
-/** Returns the secret of a further link, which lasts a day. Anybody can ask for one, so it ends no other. */
+/** Returns the secret of a further link, which works once within a day. Anybody can ask for one, so it ends no other. */
 export async function newMailedLink(sql: ISql, id: number, address: string): Promise<string> {
   const secret = newSecret()
   await sql`
@@ -66,6 +66,8 @@ export async function linkByCommand(sql: ISql, name: string): Promise<string> {
 export async function openSession(tx: ISql, link: string): Promise<string | null> {
   const organiser = await findLinkedOrganiser(tx, link)
   if (organiser === null) return null
+  // A mailed link stays in a mailbox, so it works once.
+  await tx`delete from plenum.organiser_link where hash = ${hashOf(link)}`
   if (!(await readProvider(tx))?.isOnlyWay) return await newSession(tx, organiser, 'link')
   const [isOperators] = await tx`select from ${unexpired(tx, 'operator_link')} l where hash = ${hashOf(link)}`
   if (!isOperators) throw providerOnly()

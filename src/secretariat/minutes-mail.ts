@@ -35,15 +35,16 @@ export async function readMinutesMailing(sql: ISql, meeting: number): Promise<Mi
   return { unsent: 0, waiting: 0, sent: 0, unreached: 0, ...counts }
 }
 
-/** The first of those to whom `askForMinutesMails` would write, by name. */
-export const listUnsentReaders = (
+/** The first by name. `askForMinutesMails` would write to those who are `unsent`. */
+export const listReaders = (
   sql: ISql,
   meeting: number,
+  progress: keyof MinutesMailing,
   limit: number,
 ): Promise<{ id: number; name: string }[]> =>
   sql<{ id: number; name: string }[]>`
     select member_id id, fullname as name from ${readers(sql, meeting)} r join membership_member on user_id = member_id
-    where progress = 'unsent' order by lower(normalize(fullname, nfd)), member_id limit ${limit}`
+    where progress = ${progress} order by lower(normalize(fullname, nfd)), member_id limit ${limit}`
 
 /** Returns how many mails it has stored. Asking again adds none, until the minutes change. */
 export async function askForMinutesMails(tx: ISql, meeting: number): Promise<number> {

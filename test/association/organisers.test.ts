@@ -72,7 +72,7 @@ test('each organiser with an address is mailed once for each occurrence', async 
   }
 })
 
-test('a mailed link ends with its day, its address, a new link and its organiser', async () => {
+test('a mailed link ends with its use, its day, its address, a new link and its organiser', async () => {
   const [, kim] = await club.ok('GET', '/organisers')
   for (const [name, end] of [
     ['sue', () => sql`update plenum.organiser_link set expires_at = now()`],
@@ -82,7 +82,11 @@ test('a mailed link ends with its day, its address, a new link and its organiser
   ] as const) {
     await ask(`${name}@example.org`)
     const link = secretIn((await arrived())[0])
-    assert.equal(await signIn(link), 200)
+    await ask(`${name}@example.org`)
+    const spent = secretIn((await arrived())[0])
+    const presses = await Promise.all([signIn(spent), signIn(spent)])
+    assert.deepEqual(presses.sort(), [200, 401])
+    await sql`delete from plenum.link_request`
     await end()
     await arrived()
     assert.equal(await signIn(link), 401)

@@ -15,6 +15,7 @@ import { groups, type InvitationList, isOnlyHere, mailings, type MailPreview } f
 import { addressPage, addressPolicy } from '../invitations/address-page.ts'
 import { paperNames } from '../invitations/enclosures.ts'
 import { exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from '../invitations/links.ts'
+import { replaceAllLinks } from '../mail/replace-links.ts'
 import { countInvited, findInvited } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
@@ -84,6 +85,7 @@ export const invitationRoutes = [
           toReport: minutesFor(counts.toReport),
         },
         until: vote && !vote.isClosed ? vote.until : null,
+        zone: notice.zone.name,
         wording,
         allowsProxies: proxies !== null,
         hasPapers: paperNames(notice).length > 0,
@@ -245,16 +247,19 @@ export const invitationRoutes = [
   route({
     method: 'POST',
     path: '/meetings/:meeting/invitations/replace',
-    summary: "Replaces one member's link.",
+    summary:
+      "Replaces one member's link. With `everywhere` it replaces all that they hold, and mails the new ones.",
     allows: everyRole,
     log: 'linkReplaced',
-    once: {},
-    body: OneMember,
-    handle: ({ transaction, caller, params, body }) =>
+    once: { answer: { unsent: [] } },
+    body: v.object({ member: Id, everywhere: v.optional(v.boolean(), false) }),
+    handle: ({ transaction, caller, params: { meeting }, body: { member, everywhere } }) =>
       transaction(async (tx) => {
-        await replaceLink(tx, params.meeting, body.member, caller.name)
+        if (!everywhere) await replaceLink(tx, meeting, member, caller.name)
+        const unsent = everywhere ? await replaceAllLinks(tx, meeting, member, caller) : []
         // The binding also leads to meetings that are not the group's.
-        if (caller.type !== 'groupOrganiser') await endBindingByLink(tx, body.member, caller.name)
+        if (caller.type !== 'groupOrganiser') await endBindingByLink(tx, member, caller.name)
+        return { unsent }
       }),
   }),
 ] as const

@@ -58,6 +58,7 @@ export type InvitationList = Readonly<{
   minutesToSend: Readonly<Record<Mailing | 'waiting', number>>
   /** The end of a vote that has not closed. */
   until: string | null
+  zone: string
   convening: Convening | null
   wording: Wording
   allowsProxies: boolean

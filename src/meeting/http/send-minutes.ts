@@ -10,10 +10,10 @@ import type { Sending } from '../documents/minutes/page.ts'
 /** What the bar above the minutes says of their sending. A pass for reading sends nothing, so it leads to the organiser's page. */
 export async function readSending(sql: ISql, caller: MeetingCaller): Promise<Sending | null> {
   if (!isOneOf(caller, [...deskUsers, 'readingOrganiser'])) return null
-  const { unsent, waiting, sent } = await readMinutesMailing(sql, caller.meeting)
-  if (unsent + waiting + sent === 0) return null
+  const { unsent, waiting, sent, unreached } = await readMinutesMailing(sql, caller.meeting)
+  if (unsent + waiting + sent + unreached === 0) return null
   return {
-    state: unsent > 0 ? 'unsent' : waiting > 0 ? 'waiting' : 'sent',
+    state: unsent > 0 ? 'unsent' : waiting > 0 ? 'waiting' : unreached > 0 ? 'unreached' : 'sent',
     address:
       caller.type === 'readingOrganiser'
         ? `../../../organise#meeting/${caller.meeting}/send`

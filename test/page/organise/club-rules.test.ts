@@ -54,6 +54,10 @@ test('the club rules are one dated PDF, for members and officers', { skip: noChr
   const own = await openPage(t, browser, club.plenum, home, { viewport: laptop })
   await press(own.getByText('Board', { exact: true }))
   await assertDownloads(own, 'club-rules-member')
+  const { link: invitation } = await club.ok('POST', `/meetings/${meeting}/invitations/link`, { member: bo })
+  const invited = await openPage(t, browser, club.plenum, new URL(invitation).pathname, { viewport: laptop })
+  await scrollAndPress(invited.getByText('Board', { exact: true }))
+  await assertDownloads(invited, 'club-rules-invited')
   await changeMember(club, bo, { left: '2020-01-01' })
   assert.doesNotMatch((await club.request('GET', `${home}&rules`, {})).text, /PDF/)
 

@@ -79,6 +79,7 @@ suite('another try after a lost reply', { skip: noChromium }, async () => {
     await pressInVain(page, send, '/mails')
     assert.match(await mails(), /^bo@/)
     await scrollAndPress(button(page, 'Replace the link'))
+    await press(page.getByLabel('Also in their other meetings and votes'))
     await press(button(page.getByRole('dialog'), 'Replace the link'))
     await assertInSight(page.getByText('The old link no longer works.'))
     await mails()

@@ -1,7 +1,6 @@
 // A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { formTextsIn, type OpenItem } from '../../../meeting/api.ts'
-import type { ClubRules } from '../../../secretariat/club-rules.ts'
 import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
@@ -32,7 +31,7 @@ export type Card = Entry &
 
 type Past = DecisionPage & Readonly<{ search: string; from: number; isRefused: boolean }>
 
-/** `past`, `board` and `rules` are null for a guest, and for somebody who has left. */
+/** `past` and `club` are null for a guest, and for somebody who has left. */
 type Home = Readonly<{
   association: string
   name: string
@@ -40,8 +39,7 @@ type Home = Readonly<{
   cards: readonly Card[]
   openItems: readonly OpenItem[]
   past: Past | null
-  board: Markup | null
-  rules: ClubRules | null
+  club: Markup | null
   zone: Zone
   /** The last acts that concern this member. */
   activity: readonly ShownEntry[]
@@ -145,12 +143,9 @@ export function homePage(home: Home, t: InvitationTexts): Page {
     if (own.length + items.length === 0) return part === 'toDo' ? markup`<p>${d('nothingToDo')}</p>` : null
     return markup`<h2 class="part">${d(part)}</h2>${own.map((card) => cardOf(card, link, t))}${items}`
   })
-  const rules =
-    home.rules &&
-    markup`<p><a href="${link({ rules: '' })}">${d('clubRules', { day: dayText(new Date(home.rules.day), { zone: utc }, t) })}</a></p>`
   return {
     title: postTextsIn(t.language)('list.title'),
     header: headerOf(association, name),
-    body: markup`${parts}${home.board}${rules}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
+    body: markup`${parts}${home.club}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
   }
 }

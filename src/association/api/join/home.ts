@@ -12,13 +12,12 @@ import { readHolders } from '../../invitations/list.ts'
 import { type PostTexts, postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { type Entry, type ListOwner, listOwner, readEntries } from '../../invitations/own-links.ts'
 import { memberData, memberDataHeaders } from '../../members/member-data.ts'
-import { boardMarkup } from '../../members/seat-list.ts'
 import { readOwnItems } from '../../open-items.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
 import { clubRulesAnswer } from '../club-rules.ts'
-import { readClubRules } from '../../../secretariat/club-rules.ts'
+import { clubMarkup } from './club.ts'
 import { type Absence, heldLines, readAbsence } from '../../invitations/absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
@@ -171,8 +170,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
-    rules: owner.isMember ? await readClubRules(sql) : null,
-    board: owner.isMember ? await boardMarkup(sql, t.language) : null,
+    club: owner.isMember ? await clubMarkup(sql, `?list=${encodeURIComponent(secret)}&rules`, t) : null,
     signIns: ownSignIns(
       { ...(await readOwnSignIns(sql, config.provider, owner.id)), secret, isSignedIn: isSignedIn(owner) },
       config,

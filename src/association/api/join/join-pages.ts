@@ -139,7 +139,7 @@ function waysIn({ vote, isOver }: Notice, t: InvitationTexts): Markup | null {
 
 export function linkPage(
   notice: Notice,
-  { name, usedAt, key }: Owner & { key: string },
+  { name, usedAt, key, club }: Owner & { key: string; club: Markup | null },
   t: InvitationTexts,
   holder?: Holder & Absence,
 ): Page {
@@ -168,7 +168,7 @@ ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('not
 ${call}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
-<form action="${key}/list"><button class="link">${p('list.title')}</button></form>`
+${club}<form action="${key}/list"><button class="link">${p('list.title')}</button></form>`
   return { title: notice.title, header: headerOf(notice.association, notice.title), body }
 }
 

@@ -9,6 +9,9 @@ import { readSettings } from '../../settings.ts'
 import { findCode, mayTry, readCode } from '../../invitations/codes.ts'
 import { readForm } from '../../invitations/form.ts'
 import { readAbsence } from '../../invitations/absence.ts'
+import { isMemberNow } from '../../invitations/own-links.ts'
+import { clubRulesAnswer } from '../club-rules.ts'
+import { clubMarkup } from './club.ts'
 import { codePage, deadPage, linkPage, showPage } from './join-pages.ts'
 import { enter, linkPath, lostAddress, readField, textsFor, turnAway } from './join-steps.ts'
 import { ownerOf } from '../../invitations/links.ts'
@@ -27,6 +30,9 @@ async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
   const owner = await ownerOf(sql, meeting, key)
   if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
   if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
+  const isMember = await isMemberNow(sql, owner.id)
+  const rulesFile = c.req.query('rules') !== undefined && isMember && (await clubRulesAnswer({ ...deps, c }))
+  if (rulesFile) return rulesFile
   const notice = await readNotice(sql, meeting)
   if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner)
   const t = textsFor(c, notice.language)
@@ -35,7 +41,8 @@ async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
     ...holder,
     ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
   }
-  return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, invited))
+  const club = isMember ? await clubMarkup(sql, '?rules', t) : null
+  return showPage(c, t, 200, linkPage(notice, { ...owner, key, club }, t, invited))
 }
 
 async function servePrintedForm(c: Context, deps: ApiDeps): Promise<Response> {
@@ -96,7 +103,7 @@ export const joinTable = [
       POST: 'Notes that the link is used, and leads to its meeting or vote.',
     },
     allows: keyHolders,
-    query: ['to', 'form'],
+    query: ['to', 'form', 'rules'],
     serve: serveLink,
   }),
   ...pageRoutes({

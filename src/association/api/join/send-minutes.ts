@@ -5,7 +5,7 @@ import { findMeetingCaller } from '../../../access/find-caller.ts'
 import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
-import { listUnsentReaders, readMinutesMailing } from '../../../secretariat/minutes-mail.ts'
+import { listReaders, readMinutesMailing } from '../../../secretariat/minutes-mail.ts'
 import { isOnlyHere, type MailPreview, namedRecipients } from '../../invitations/data.ts'
 import type { InvitationTexts } from '../../invitations/notice.ts'
 import { looks, type MailLine } from '../../mail/data.ts'
@@ -43,12 +43,13 @@ async function servePreview(c: Context, deps: ApiDeps): Promise<Response> {
   const { language } = await readSettings(sql)
   const t = textsFor(c, language)
   const { unsent, unreached } = await readMinutesMailing(sql, meeting)
-  const named = await listUnsentReaders(sql, meeting, namedRecipients)
+  const named = await listReaders(sql, meeting, 'unsent', namedRecipients)
+  const missed = await listReaders(sql, meeting, 'unreached', unreached)
   const mail = named[0] && (await previewMail(deps, meeting, 'toReport', { member: named[0].id }))
   const title = mail ? t('report.send', { n: unsent }) : t('send.nobody')
   const remarks = [
     mail && t('send.to', { names: named.map(({ name }) => name).join(', '), more: unsent - named.length }),
-    unreached > 0 && t('send.unreached', { n: unreached }),
+    unreached > 0 && `${t('send.unreached', { n: unreached })} ${missed.map(({ name }) => name).join(', ')}`,
     mail && isOnlyHere(await baseUrl(sql, config)) && t('send.onlyHere'),
   ]
   const minutes = `../../../meeting/${meeting}/${key}/minutes`

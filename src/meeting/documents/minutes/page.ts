@@ -113,7 +113,7 @@ export const barMarkup = (state: string, buttons: Markup, t: MinutesTexts): Mark
   markup`<nav class="minutes-bar" aria-label="${t('minutes')}"><p>${state}</p>${buttons}</nav>\n`
 
 /** `address` leads to the page that shows the mail, and sends it. */
-export type Sending = Readonly<{ state: 'unsent' | 'waiting' | 'sent'; address: string }>
+export type Sending = Readonly<{ state: 'unsent' | 'waiting' | 'unreached' | 'sent'; address: string }>
 
 function barOf(
   { hash, notes, facts }: Minutes,
@@ -132,6 +132,12 @@ ${editAddress && markup`<a href="${editAddress}">${t('bar.edit')}</a>`}<button t
     return barMarkup(
       t('bar.unsent'),
       markup`${buttons}<a class="main" href="${sending.address}">${t('bar.send')}</a>`,
+      t,
+    )
+  if (sending?.state === 'unreached' && !isApproved(notes))
+    return barMarkup(
+      t('bar.unreached'),
+      markup`${buttons}<a href="${sending.address}">${t('bar.who')}</a>`,
       t,
     )
   if (sending && !isApproved(notes)) return barMarkup(t(`bar.${sending.state}`), buttons, t)

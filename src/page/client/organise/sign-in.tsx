@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Refused, send, useAction, useAnswer } from './api.ts'
+import { addressOf, Refused, send, useAction, useAnswer } from './api.ts'
 import { AddressField, Fault, Form } from './controls.tsx'
 import { t } from './texts.ts'
 import type { Overview } from '../../../association/data.ts'
@@ -30,7 +30,10 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
       {link === null ? (
         needsOtherWay && !provider && <p>{t('signIn.needsLink')}</p>
       ) : hasEnded ? (
-        <Fault>{action.fault}</Fault>
+        <>
+          <Fault>{action.fault}</Fault>
+          <Continue onDone={onDone} />
+        </>
       ) : (
         <Form action={action} submit={t('signIn.button')} onSubmit={signIn}>
           <p>{t('signIn.about')}</p>
@@ -52,6 +55,19 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
       )}
     </main>
   )
+}
+
+/** Whoever opens a mailed link again may still be signed in by it. */
+function Continue({ onDone }: { onDone: () => void }): JSX.Element | null {
+  const address = addressOf('/association')
+  const { data } = useAnswer(address, () => send('GET', address) as Promise<Overview>)
+  return data ? (
+    <p>
+      <button type="button" onClick={onDone}>
+        {t('signIn.continue', { name: data.organiser.name })}
+      </button>
+    </p>
+  ) : null
 }
 
 function AskForLink({ isMain }: { isMain: boolean }): JSX.Element {

@@ -135,6 +135,23 @@ test('the link of one vote opens no other: the list has its own, which is mailed
   await arrived()
 })
 
+test('all links of a lost mail are replaced at once, and the new ones are mailed', async () => {
+  const keysOf = async (member) =>
+    (
+      await sql`select key from membership_membermeetingkey where member_id = ${member} order by meeting_id`
+    ).map(({ key }) => key)
+  const replace = (member) =>
+    club.ok('POST', `/meetings/${vote.id}/invitations/replace`, { member, everywhere: true })
+  const before = await keysOf(grete)
+  assert.deepEqual(await replace(grete), { unsent: [] })
+  const renewed = (await keysOf(grete)).filter((key) => !before.includes(key))
+  assert.equal(renewed.length, 2)
+  await until('both are mailed', () => smtp.received.length === 2)
+  const mailed = smtp.received.splice(0).map(({ text }) => text)
+  for (const key of renewed) assert.ok(mailed.some((text) => text.includes(key)))
+  assert.deepEqual(await replace(zoe), { unsent: ['A <b>boat</b>', 'Annual meeting'] })
+})
+
 test('a list ends with its time, its address, and a link that is replaced', async () => {
   for (const end of [
     () => sql`update plenum.list_link set expires_at = now()`,

@@ -13,6 +13,7 @@ import { moveTime } from '../../../support/move-time.ts'
 import { confirmMails } from '../../../support/organise-vote.ts'
 import { lookAt, scrollAndPress, typeIn } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
+import { until } from '../../../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 const noDecoder =
@@ -136,12 +137,13 @@ suite('the invitations of a meeting', { skip }, async () => {
 
       await scrollAndPress(button(page, /^Ada Müller.*Link used$/))
       await scrollAndPress(button(page, 'Replace the link'))
+      await see('6-replacing')
       await press(button(page.getByRole('dialog'), 'Replace the link'))
-      await assertInSight(page.getByText('The old link no longer works.'))
+      await assertInSight(page.getByText('The new ones are being e-mailed.'))
       await see('6-replaced')
-      await press(button(page, 'Send the link'))
-      await confirmMails(page)
-      const again = (await smtp.has(15))[14].link
+      const isAgain = (mail) => mail.link?.includes(`/join/${id}/`)
+      await until('the new link is mailed', () => smtp.received.slice(14).some(isAgain))
+      const again = smtp.received.findLast(isAgain).link
       await press(button(page, 'Show the link'))
       assert.equal(await page.getByLabel('The link of Ada Müller').inputValue(), again)
       assert.deepEqual([(await fetch(link)).status, (await fetch(again)).status], [404, 200])

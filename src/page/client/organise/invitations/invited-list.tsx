@@ -105,7 +105,9 @@ function OneLink({
   const { id: member, name, email, progress, deliveries } = invited
   const action = useAction(t)
   const [link, setLink] = useState<string | null>(null)
-  const [isReplaced, setReplaced] = useState(false)
+  const canMail = email !== null && list.server !== null
+  const [everywhere, setEverywhere] = useState(canMail)
+  const [outcome, setOutcome] = useState<string | null>(null)
   const show = async (): Promise<void> => {
     const shown = await call('POST', `${path}/link`, { member })
     // The list grows by this delivery, which would later push the link's buttons out of the window.
@@ -113,9 +115,10 @@ function OneLink({
     setLink(shown.link)
   }
   const replace = async (): Promise<void> => {
-    await call('POST', `${path}/replace`, { member })
+    const { unsent } = await call('POST', `${path}/replace`, { member, everywhere })
     setLink(null)
-    setReplaced(true)
+    const ofAll = unsent.length === 0 ? t('one.allSent') : t('one.unsent', { titles: unsent.join(' · ') })
+    setOutcome(everywhere ? ofAll : t('one.replaced'))
     await onChange()
   }
   return (
@@ -125,9 +128,9 @@ function OneLink({
           {[momentOf(at), t('way', { way }), address].filter(Boolean).join(' · ')}
         </p>
       ))}
-      {isReplaced && progress === 'none' && <p role="status">{t('one.replaced')}</p>}
+      {outcome !== null && (everywhere || progress === 'none') && <p role="status">{outcome}</p>}
       <div class="row">
-        {email !== null && list.server && (
+        {canMail && (
           <SendButton
             {...props}
             whom={{ member, isMinutes: list.isOver }}
@@ -152,6 +155,14 @@ function OneLink({
           onYes={replace}
         >
           <p>{t('one.replaceAbout')}</p>
+          <label class="tick">
+            <input
+              type="checkbox"
+              checked={everywhere}
+              onChange={(event) => setEverywhere(event.currentTarget.checked)}
+            />
+            {t(canMail ? 'one.everywhereMailed' : 'one.everywhere')}
+          </label>
         </Asking>
       </div>
       <Fault>{action.fault}</Fault>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { BoxAhead } from '../../forms/box-ahead.tsx'
+import { Refused } from '../api.ts'
 import { common, Field, Form, useAction } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
@@ -11,8 +12,12 @@ export function Extension({ desk, onDone }: { desk: DeskData; onDone: () => Prom
   const { meeting, zone, now } = desk
   const action = useAction()
   const [until, set] = useState(() => eveningAfter(wallTimeOf(now > desk.until ? now : desk.until, zone), 3))
-  const extend = (): Promise<void> =>
-    askDesk(meeting, 'extension', { until: instantOf(until, zone) }).then(onDone)
+  async function extend(): Promise<void> {
+    // The server would take it for a repeated request.
+    if (until === wallTimeOf(desk.until, zone)) throw new Refused('notLater')
+    await askDesk(meeting, 'extension', { until: instantOf(until, zone) })
+    await onDone()
+  }
   const back = (
     <a class="button" href={`#vote/${meeting}`}>
       {common('cancel')}

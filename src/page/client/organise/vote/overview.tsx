@@ -103,7 +103,7 @@ export function Overview(props: VoteProps): JSX.Element {
           <StartingOver {...props} />
         </div>
       )}
-      {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
+      {phase === 'counting' && desk.calledOff === null && !secret?.tellers.length && !secret?.isKeyLost && (
         <p role="status">{t('counting')}</p>
       )}
       {phaseHas(phase, 'isScheduled') && !desk.obstacle && (

@@ -343,7 +343,7 @@ export type MissingData = {
 /** The data of the parts' events, by event name. */
 export type PartEvents = {
   offices: OfficesData
-  presiding: { chair: Presiding | null }
+  presiding: { chair: Presiding | null; awaited?: Presiding[] }
   hall: HallData
   checkin: CheckInData
   visitors: VisitorsData

@@ -246,7 +246,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await page.getByText('You are standing in this election').waitFor()
     await assertAccessible(page, 'the nominations')
     await reach(button(page, 'Withdraw'))
-    await page.getByText('Do you want to stand?').waitFor()
+    await page.getByText('You are not standing in this election').waitFor()
     assert.equal((await vote.as(ada, 'json')).json.questions[0].nominees.length, 1)
     await reach(button(page, 'Stand for election'))
     await assertInSight(page.getByText('This is not a vote'))

@@ -31,10 +31,12 @@ export function chairBehind(meeting: Meeting, by: Attendee): Presiding | null {
   return (isChair ? null : presidingIn(meeting)) ?? { id: by.id, name: by.name }
 }
 
-export const presidingEvent = (meeting: Meeting): PartTelling['event'] => ({
-  type: 'presiding',
-  data: { chair: presidingIn(meeting) },
-})
+export function presidingEvent(meeting: InAssembly): PartTelling['event'] {
+  const chair = presidingIn(meeting)
+  if (chair) return { type: 'presiding', data: { chair } }
+  const awaited = possibleChairs(meeting.assembly).map((id) => ({ id, name: nameIn(meeting, id) ?? '' }))
+  return { type: 'presiding', data: { chair, awaited: awaited.filter(({ name }) => name !== '') } }
+}
 
 function mayChangeChair({ assembly }: InAssembly, fact: Fact): boolean {
   const isChair = (member: MemberId): boolean => possibleChairs(assembly).includes(member)

@@ -153,6 +153,7 @@ export type State = Reading &
     offices: readonly Officer[]
     /** Only a clerk is told who is in the chair. It is null if none is there. */
     presiding?: Presiding | null
+    awaitedChairs?: readonly Presiding[]
     details: Details
     hall: Hall
     isGuest: boolean

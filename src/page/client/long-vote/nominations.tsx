@@ -103,6 +103,7 @@ export function Nominations({
         <p class="hint">{t('nominations.over')}</p>
       )}
       {isFirst && rules !== '' && <p class="hint">{rules}</p>}
+      <p>{t('nominations.seats', { seats: question.election?.seats ?? 1 })}</p>
       {nominees.length > 0 ? (
         <NomineeList nominees={nominees} below={backing} />
       ) : (
@@ -184,6 +185,19 @@ const lettersOf = (text: string): string =>
     .replace(/(?!\n)[\p{C}\ufffd]/gu, '')
     .trim()
 
+function candidacyOf(
+  data: VoteData,
+  item: number,
+  isChanged: boolean,
+): 'none' | 'out' | 'asked' | 'unsaved' | 'unbacked' | 'unseconded' | 'stands' {
+  const own = ownIn(data, item)
+  if (!own) return data.candidacies.some((one) => one.item === item) ? 'out' : 'none'
+  if (!own.stands) return 'asked'
+  if (isChanged) return 'unsaved'
+  if (!lacksBackers(data.terms, own)) return 'stands'
+  return data.terms.needsProposer ? 'unbacked' : 'unseconded'
+}
+
 function Candidacy({
   client,
   vault,
@@ -220,19 +234,7 @@ function Candidacy({
       <p role="status">
         <b>
           {state === 'idle'
-            ? t(
-                stands
-                  ? isChanged
-                    ? 'candidacy.unsaved'
-                    : lacksBackers(data.terms, own)
-                      ? data.terms.needsProposer
-                        ? 'candidacy.unbacked'
-                        : 'candidacy.unseconded'
-                      : 'candidacy.stands'
-                  : own
-                    ? 'candidacy.asked'
-                    : 'candidacy.none',
-              )
+            ? t(`candidacy.${candidacyOf(data, item, isChanged)}`)
             : t(state === 'stuck' ? 'candidacy.stuck' : 'candidacy.sending')}
         </b>
       </p>

@@ -157,11 +157,16 @@ export function Overview({
       )}
       {phaseHas(phase, 'invites') && <Terms data={data} />}
       <Comments {...props} />
-      {kind === 'long' && !isPreview(data) && (
+      {!isPreview(data) && (
         <p class="step-links">
           <a class="link" href={visit?.home ?? listAddress}>
             {t('list')}
           </a>
+          {kind === 'advance' && onChange && (
+            <a class="link" href={linkPath}>
+              {t('meeting')}
+            </a>
+          )}
         </p>
       )}
       {(onChange || visit || results || kind === 'advance') && (

@@ -30,6 +30,13 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     return { id, desk, path }
   }
 
+  test('an organiser marks the chair present', async (t) => {
+    const { path } = await openMeeting({ title: 'Welcome' })
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    await scrollAndPress(button(page, 'Mark Ada present'))
+    await page.getByText('The chair is not present').waitFor({ state: 'detached' })
+  })
+
   test('an organiser is asked who chairs, and an election offers the roles in its title', async (t) => {
     const { desk, path } = await openMeeting({
       title: 'Election of minutes checkers and tellers',

@@ -59,7 +59,7 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'guest':
       return { ...state, isGuest: frame.data.isGuest, isVoteless: frame.data.isVoteless === true }
     case 'presiding':
-      return { ...state, presiding: frame.data.chair }
+      return { ...state, presiding: frame.data.chair, awaitedChairs: frame.data.awaited ?? [] }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

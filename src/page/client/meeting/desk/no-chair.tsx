@@ -19,7 +19,7 @@ export function NoChair({ state, isAtTable }: NoChairProps): JSX.Element | null 
     client.give({ type: 'appoint', user: to, role: 'chair', appointed: true, replacesOthers: true })
   }
   return (
-    <section>
+    <section class="stack">
       {!isAtTable && (
         <p>
           <b>{t('noChair.ownLink')}</b>
@@ -28,6 +28,19 @@ export function NoChair({ state, isAtTable }: NoChairProps): JSX.Element | null 
       <p class="fault" role="status">
         {t('noChair')}
       </p>
+      {!isAtTable && (
+        <p class="row">
+          {state.awaitedChairs?.map(({ id, name }) => (
+            <button
+              key={id}
+              type="button"
+              onClick={() => client.give({ type: 'checkin', user: id, way: 'paper' })}
+            >
+              {t('noChair.isHere', { name })}
+            </button>
+          ))}
+        </p>
+      )}
       <MemberPicker
         state={state}
         label={ofRules('role.chair.who')}

@@ -58,7 +58,7 @@ export function routesDocument(): string {
   const { organiser, meeting, program, page } = describeRoutes()
   return `# Routes
 
-\`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`.
+\`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`, but [a form without its \`base\` is whole](../operator/association.md#the-pages-routes).
 [The record of the interface](../../test/releases/interface.txt) has all fields with their types. A change is in the activity log unless its route is marked as unlogged.
 
 ## Callers

@@ -20,6 +20,11 @@ export async function readSettings(sql: ISql): Promise<Settings> {
   return row
 }
 
+/** Keeps others from changing the settings, the postal address and the legal texts until the transaction ends. */
+export async function lockSettings(tx: ISql): Promise<void> {
+  await tx`select from plenum.association for no key update`
+}
+
 export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
   // Every start evaluates this file, for `isOwn`.
   const { unlistDecisions, renameInComingMeetings } = await import('../meeting/api.ts')

@@ -10,6 +10,7 @@ import { firstOrganiser, nameFirstOrganiser, storeAddress } from '../organisers.
 import { isMemberOn } from '../roll.ts'
 import {
   baseUrl,
+  lockSettings,
   readPostalAddress,
   readSettings,
   storePostalAddress,
@@ -17,6 +18,7 @@ import {
   today,
 } from '../settings.ts'
 import { route } from './route.ts'
+import { changesTo, mergeSave } from './saves.ts'
 import { describeProvider } from '../sign-in/upkeep.ts'
 
 const SettingsFields = v.object({
@@ -26,6 +28,8 @@ const SettingsFields = v.object({
   organiser: v.optional(filledLine(100)),
   email: v.nullish(Address),
 })
+
+const PostalFields = v.object({ postalAddress: line(maxPostalAddress) })
 
 /** The association as a whole. */
 export const associationRoutes = [
@@ -91,9 +95,11 @@ export const associationRoutes = [
     summary: "Changes the settings, and the caller's own address.",
     allows: ['administrator'],
     log: 'settingsChanged',
-    body: SettingsFields,
-    handle: ({ transaction, caller, body: { organiser, email, ...settings } }) =>
+    body: v.object(changesTo(SettingsFields)),
+    handle: ({ transaction, caller, body }) =>
       transaction(async (tx) => {
+        await lockSettings(tx)
+        const { organiser, email, ...settings } = mergeSave(SettingsFields, await readSettings(tx), body)
         await storeSettings(tx, settings)
         if (email !== undefined) await storeAddress(tx, caller.name, email)
         if (organiser !== undefined) await nameFirstOrganiser(tx, caller.id, organiser)
@@ -114,7 +120,12 @@ export const associationRoutes = [
     summary: "Changes the association's postal address, to which forms and postal ballots are sent.",
     allows: wholeAssociation,
     log: 'settingsChanged',
-    body: v.object({ postalAddress: line(maxPostalAddress) }),
-    handle: ({ transaction, body }) => transaction((tx) => storePostalAddress(tx, body.postalAddress)),
+    body: v.object(changesTo(PostalFields)),
+    handle: ({ transaction, body }) =>
+      transaction(async (tx) => {
+        await lockSettings(tx)
+        const stored = { postalAddress: await readPostalAddress(tx) }
+        await storePostalAddress(tx, mergeSave(PostalFields, stored, body).postalAddress)
+      }),
   }),
 ] as const

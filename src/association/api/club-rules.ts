@@ -17,6 +17,8 @@ import { type ApiDeps, streamedAnswer } from './api.ts'
 import { requirePdf } from './papers.ts'
 import { route } from './route.ts'
 
+const Base = v.optional(v.pipe(v.string(), v.regex(/^\d{1,10}$/), v.transform(Number)))
+
 /** Null if none are stored. */
 export async function clubRulesAnswer(request: ApiDeps & { c: Context }): Promise<Response | null> {
   const rules = await readClubRules(request.sql)
@@ -50,7 +52,7 @@ export const clubRulesRoutes = [
     summary: 'Stores or replaces it.',
     allows: wholeAssociation,
     log: 'clubRulesStored',
-    query: v.object({ name: filledLine(200), day: v.pipe(v.string(), v.check(isDay)) }),
+    query: v.object({ name: filledLine(200), day: v.pipe(v.string(), v.check(isDay)), base: Base }),
     body: 'file',
     maxBytes: maxPaperMegabytes * 1024 * 1024,
     async handle({ transaction, query, body }) {
@@ -64,6 +66,7 @@ export const clubRulesRoutes = [
     summary: 'Removes it.',
     allows: wholeAssociation,
     log: 'clubRulesRemoved',
-    handle: ({ transaction }) => transaction(removeClubRules),
+    query: v.object({ base: Base }),
+    handle: ({ transaction, query }) => transaction((tx) => removeClubRules(tx, query.base)),
   }),
 ] as const

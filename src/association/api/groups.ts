@@ -7,15 +7,18 @@ import { groupsIn } from '../list/groups.ts'
 import { limits } from '../list/remark.ts'
 import {
   deleteGroup,
-  type GroupChange,
   listGroups,
   readBoard,
   readBoardGroup,
+  readPresentMembers,
   storeBoard,
   storeGroup,
 } from '../members/groups.ts'
 import { readSuccession } from '../members/board-elections.ts'
-import { type ApiRequest, route } from './route.ts'
+import { requireGroup } from '../members/seats.ts'
+import { lockRoll } from '../roll.ts'
+import { route } from './route.ts'
+import { changesTo, mergeSave, PeopleChange } from './saves.ts'
 import { readDischarging, readSentLists } from '../../meeting/api.ts'
 
 export const GroupName = v.pipe(
@@ -29,13 +32,8 @@ const NewFields = v.object({
   isBoard: v.exactOptional(v.literal(true)),
 })
 const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(GroupName) })
+const SomeMembers = v.optional(v.object({ members: PeopleChange }))
 const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLimits.board)) })
-
-const changeGroup = (
-  { transaction, caller, body }: ApiRequest<never, unknown, GroupChange>,
-  group: number | null,
-): Promise<{ id: number }> =>
-  transaction(async (tx) => ({ id: await storeGroup(tx, group, body, caller.name) }))
 
 export const groupRoutes = [
   route({
@@ -59,7 +57,8 @@ export const groupRoutes = [
     once: { makes: 'group' },
     body: NewFields,
     guardsAdvance: true,
-    handle: (request) => changeGroup(request, null),
+    handle: ({ transaction, caller, body }) =>
+      transaction(async (tx) => ({ id: await storeGroup(tx, null, body, caller.name) })),
   }),
   route({
     method: 'PUT',
@@ -67,11 +66,15 @@ export const groupRoutes = [
     summary: 'Renames a group, changes its members, or makes it the board.',
     allows: wholeAssociation,
     log: 'groupChanged',
-    body: ChangeFields,
+    body: v.object({ ...changesTo(ChangeFields), add: SomeMembers, remove: SomeMembers }),
     guardsAdvance: true,
-    async handle(request) {
-      await changeGroup(request, request.params.group)
-    },
+    handle: ({ transaction, caller, params: { group }, body }) =>
+      transaction(async (tx) => {
+        await lockRoll(tx)
+        const { name } = await requireGroup(tx, group)
+        const stored = { name, members: await readPresentMembers(tx, group) }
+        await storeGroup(tx, group, mergeSave(ChangeFields, stored, body), caller.name)
+      }),
   }),
   route({
     method: 'DELETE',

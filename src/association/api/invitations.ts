@@ -22,10 +22,10 @@ import { isMailsOnly } from '../invitations/mails-only.ts'
 import { isOnlyOnline, lacksAddress, readNotice } from '../invitations/notice.ts'
 import { queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
-import { storeWording } from '../../secretariat/wording.ts'
+import { lockWording, storeWording } from '../../secretariat/wording.ts'
 import { previewMail } from './mail-preview.ts'
 import { textsFor } from './join/join-steps.ts'
-import { BaseField, requireSeenTexts } from './seen-texts.ts'
+import { changesTo, mergeSave } from './saves.ts'
 
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const Flag = v.pipe(
@@ -53,7 +53,6 @@ const WordingFields = v.object({
   opening: passage(wordingLimits.opening),
   closing: passage(wordingLimits.closing),
   signature: passage(wordingLimits.signature),
-  base: BaseField,
 })
 
 export const invitationRoutes = [
@@ -101,12 +100,11 @@ export const invitationRoutes = [
     summary: "Changes the invitation's own words.",
     allows: everyRole,
     log: 'wordingChanged',
-    body: WordingFields,
+    body: v.object(changesTo(WordingFields)),
     handle: ({ transaction, params: { meeting }, body }) =>
       transaction(async (tx) => {
         await lockMeeting(tx, meeting)
-        requireSeenTexts(body, (await readNotice(tx, meeting)).wording, body.base)
-        await storeWording(tx, meeting, body)
+        await storeWording(tx, meeting, mergeSave(WordingFields, await lockWording(tx, meeting), body))
       }),
   }),
   route({

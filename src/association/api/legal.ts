@@ -2,8 +2,11 @@ import * as v from 'valibot'
 import { maxLegalText } from '../data.ts'
 import { passage } from '../fields.ts'
 import { readLegalTexts } from '../legal.ts'
+import { lockSettings } from '../settings.ts'
 import { route } from './route.ts'
-import { BaseField, requireSeenTexts } from './seen-texts.ts'
+import { changesTo, mergeSave } from './saves.ts'
+
+const LegalFields = v.object({ privacy: passage(maxLegalText), imprint: passage(maxLegalText) })
 
 export const legalRoutes = [
   route({
@@ -19,11 +22,11 @@ export const legalRoutes = [
     summary: 'Changes the privacy notice and the imprint. An empty text removes its links.',
     allows: ['administrator'],
     log: 'settingsChanged',
-    body: v.object({ privacy: passage(maxLegalText), imprint: passage(maxLegalText), base: BaseField }),
-    handle: ({ transaction, body: { privacy, imprint, base } }) =>
+    body: v.object(changesTo(LegalFields)),
+    handle: ({ transaction, body }) =>
       transaction(async (tx) => {
-        await tx`select from plenum.association for update`
-        requireSeenTexts({ privacy, imprint }, await readLegalTexts(tx), base)
+        await lockSettings(tx)
+        const { privacy, imprint } = mergeSave(LegalFields, await readLegalTexts(tx), body)
         await tx`update plenum.association set privacy = ${privacy}, imprint = ${imprint}`
       }),
   }),

@@ -1,6 +1,8 @@
 import * as v from 'valibot'
 import { wholeAssociation } from '../../access/caller.ts'
 import { route } from './route.ts'
+import { changesTo, mergeSave } from './saves.ts'
+import { lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import {
   Address,
@@ -50,8 +52,13 @@ export const mailRoutes = [
     summary: 'Sets the mail server.',
     allows: ['administrator'],
     log: 'mailServerChanged',
-    body: MailServerFields,
-    handle: ({ transaction, caller, body }) => transaction((tx) => storeMailServer(tx, body, caller.name)),
+    body: v.object(changesTo(MailServerFields)),
+    handle: ({ transaction, caller, body }) =>
+      transaction(async (tx) => {
+        await lockRoll(tx)
+        const server = mergeSave(MailServerFields, (await describeMailServer(tx)) ?? {}, body)
+        await storeMailServer(tx, server, caller.name)
+      }),
   }),
   route({
     method: 'DELETE',

@@ -22,6 +22,7 @@ import { isMemberOn, lockRoll } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { planTable, TableFields } from '../table-meeting.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
+import { Contested } from '../../hub/base-stamps.ts'
 import { minutesPage } from './minutes-page.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
@@ -29,7 +30,7 @@ import { giveClerksPass, giveDeskPass } from '../desk-passes.ts'
 import { handOver } from '../hand-over.ts'
 import { readPrecedents } from '../precedents.ts'
 import { meetingStamp } from '../meeting-stamp.ts'
-import { textChanged } from './seen-texts.ts'
+import { changesTo, mergeSave, PeopleChange } from './saves.ts'
 import { sessionSecret } from './session.ts'
 
 const NewFields = v.object({
@@ -40,6 +41,14 @@ const NewFields = v.object({
   approves: v.optional(v.pipe(v.array(Id), v.maxLength(100)), []),
   table: v.optional(TableFields),
   madeAs: v.nullish(v.picklist(voteKinds)),
+})
+const SomePeople = v.optional(v.object({ chairs: PeopleChange, members: PeopleChange }))
+const PlanChanges = v.object({
+  ...changesTo(PlanFields),
+  add: SomePeople,
+  remove: SomePeople,
+  /** A vote's form saves at both doors, and names all that it has seen of each. */
+  baseStamp: v.optional(v.number()),
 })
 const VisitFields = v.object({
   to: v.union([
@@ -125,17 +134,20 @@ export const meetingRoutes = [
     summary: 'Changes its title, time, place, chairs or members.',
     allows: everyRole,
     log: 'meetingChanged',
-    body: v.object({ ...PlanFields.entries, baseStamp: v.optional(v.number()) }),
+    body: PlanChanges,
     guardsAdvance: true,
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {
-        await admitPlan(tx, caller, params.meeting, body)
         await lockRoll(tx)
         const change = (await lockMeeting(tx, params.meeting)) > open ? handOver : changeMeeting
-        const { baseStamp } = body
-        if (baseStamp !== undefined && baseStamp !== meetingStamp(await readMeeting(tx, params.meeting)))
-          throw textChanged()
-        await change(tx, params.meeting, body, caller.name)
+        const known = await readMeeting(tx, params.meeting)
+        if (body.baseStamp !== undefined && body.baseStamp !== meetingStamp(known)) throw new Contested({})
+        // A plan without `until` keeps a vote's end.
+        const { until: _, chairs, members, ...stored } = known
+        const people = { chairs: chairs.map(({ id }) => id), members: known.group ? null : members }
+        const plan = mergeSave(PlanFields, { ...stored, ...people }, body)
+        await admitPlan(tx, caller, params.meeting, plan)
+        await change(tx, params.meeting, plan, caller.name)
       }),
   }),
   route({

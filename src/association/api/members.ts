@@ -5,6 +5,7 @@ import { mib } from '../../edge/files/text-file.ts'
 import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
+import { changesTo, mergeSave } from './saves.ts'
 import { Account, filledLine, line } from '../fields.ts'
 import { mailingCorrected, mailingNewLinks } from '../mail/queue.ts'
 import { noMember, Refusal } from '../refusal.ts'
@@ -27,7 +28,8 @@ import { earliestBirth } from '../list/read-day.ts'
 import { editedFields, mapFields, memberFields } from '../list/member-fields.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
-import type { Known } from '../members/match.ts'
+import { meanings } from '../list/types.ts'
+import { type Known, statusOf, storedStatus } from '../members/match.ts'
 import { remarkLine } from '../members/report.ts'
 import {
   findMembers,
@@ -237,18 +239,22 @@ export const memberRoutes = [
   route({
     method: 'PUT',
     path: '/members/:member',
-    summary: 'Changes a member. An invitation that was refused is sent to a corrected address.',
+    summary:
+      'Changes a member. An invitation that was refused is sent to a corrected address. `status` takes the place of `entitled` and `isVoteless`.',
     allows: wholeAssociation,
     log: 'memberChanged',
-    body: MemberFields,
+    body: v.object({ ...changesTo(MemberFields), status: v.optional(v.picklist(meanings)) }),
     guardsAdvance: true,
-    handle: ({ transaction, caller, params: { member: id }, body: given }) =>
+    handle: ({ transaction, caller, params: { member: id }, body }) =>
       transaction(async (tx) => {
-        await refuseTakenNumber(tx, given.number, id)
+        await lockRoll(tx)
         const known = await readMember(tx, id)
         if (!known) throw noMember()
+        const changes = { ...body, ...(body.status && storedStatus(body.status)) }
+        const given = mergeSave(MemberFields, { ...known, status: statusOf(known) }, changes)
+        await refuseTakenNumber(tx, given.number, id)
         if (given.account !== known.account) await refuseTakenAccount(tx, given.account, id)
-        const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
+        const member = { ...known, ...given, ...(changes.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
         const store = async (): Promise<void> =>
           await giveKeys(tx, caller.name, { members: await updateMembers(tx, [member], caller.name) })

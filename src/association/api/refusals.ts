@@ -2,6 +2,7 @@ import type { Context } from 'hono'
 import { diskFullState, isUnavailable } from '../../db/failure.ts'
 import { codeOf } from '../../db/pool.ts'
 import { type InLanguages, isNavigation, respondWithNotice } from '../../edge/http/notice.ts'
+import { Contested } from '../../hub/base-stamps.ts'
 import type { Edge } from '../../hub/door.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/organise.json' with { type: 'json' }
@@ -21,6 +22,7 @@ const wordsOf =
 
 async function refusalOf(error: Error, { upkeep }: Edge): Promise<Refusal> {
   if (error instanceof Refusal) return error
+  if (error instanceof Contested) return new Refusal(409, 'textChanged', error.message)
   if (!isUnavailable(error) && codeOf(error) !== '55P03') throw error
   if (codeOf(error) === diskFullState || (await upkeep.disk()) === 'full')
     return new Refusal(503, 'diskFull', "the server's disk is full")
@@ -31,7 +33,8 @@ async function refusalOf(error: Error, { upkeep }: Edge): Promise<Refusal> {
 export async function answerRefusal(error: Error, c: Context, edge: Edge): Promise<Response> {
   const refusal = await refusalOf(error, edge)
   const { status, code, values, message } = refusal
+  const stored = error instanceof Contested && { stored: error.stored }
   return isNavigation(c)
     ? respondWithNotice(c, status, wordsOf(refusal), message, {})
-    : c.json({ error: code, values, message }, status)
+    : c.json({ error: code, values, message, ...stored }, status)
 }

@@ -4,6 +4,7 @@ import * as v from 'valibot'
 import { everyRole, isOneOf, type Organiser, wholeAssociation } from '../../access/caller.ts'
 import { coversGroup } from '../../access/group-scope.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
+import { applySave } from '../../hub/base-stamps.ts'
 import {
   holdMeetingWrites,
   ImportedFields,
@@ -20,8 +21,9 @@ import { seatLimits } from '../members/seat-data.ts'
 import { seatListPage, seatListPolicy } from '../members/seat-list.ts'
 import { readSeats, requireGroup, storeSeats } from '../members/seats.ts'
 import { lockRoll } from '../roll.ts'
-import { noGroup, notAllowed, Refusal } from '../refusal.ts'
+import { noGroup, noMember, notAllowed, Refusal } from '../refusal.ts'
 import { route } from './route.ts'
+import { BaseField, changesTo, mergeSave } from './saves.ts'
 
 const { office, firstYear, lastYear } = seatLimits
 const maxChanges = 1000
@@ -40,10 +42,15 @@ const SeatFields = v.object({
   electedIn: v.nullish(Id, null),
 })
 
+/** With `base` it changes the seat of somebody who is in the group, or who `joins` it. */
+const SeatChange = v.object({ ...changesTo(SeatFields), member: Id, joins: v.optional(v.boolean()) })
+
 const ChangeFields = v.pipe(
   v.object({
-    seats: v.optional(v.pipe(v.array(SeatFields), v.maxLength(maxChanges)), []),
+    seats: v.optional(v.pipe(v.array(SeatChange), v.maxLength(maxChanges)), []),
     leaving: v.optional(v.pipe(v.array(Id), v.maxLength(maxChanges)), []),
+    /** Its field `seats` is the stamp of all the group's seats, for a change that follows from them all. */
+    base: BaseField,
     /** The elections that the change follows, with the keys of the winners who were shown. */
     after: v.optional(
       v.object({ meeting: Id, winners: v.pipe(v.array(line(1000)), v.maxLength(maxChanges)) }),
@@ -97,7 +104,15 @@ export const seatRoutes = [
     guardsAdvance: true,
     handle: ({ transaction, caller, params: { group }, body }) =>
       transaction(async (tx) => {
-        await storeSeats(tx, group, body, caller.name)
+        await lockRoll(tx)
+        const stored = await readSeats(tx, group)
+        applySave({ seats: stored }, body)
+        const seats = body.seats.map((change) => {
+          const seat = stored.find(({ member }) => member === change.member)
+          if (change.base && !change.joins && !seat) throw noMember()
+          return mergeSave(SeatFields, seat ?? {}, change)
+        })
+        await storeSeats(tx, group, { seats, leaving: body.leaving }, caller.name)
         if (body.after) await storeSeating(tx, group, body.after)
       }),
   }),

@@ -55,7 +55,7 @@ async function requireLimits(tx: ISql): Promise<void> {
     throw new Refusal(409, 'board', `a board has at most ${board} members`)
 }
 
-export type GroupChange = Readonly<{ name?: string; members?: number[]; isBoard?: true }>
+type GroupChange = Readonly<{ name?: string; members?: number[]; isBoard?: true }>
 
 /** Makes way for another board. An empty one that nothing names is deleted, as pages have never shown it. */
 async function retireBoard(tx: ISql): Promise<void> {
@@ -109,16 +109,17 @@ export async function storeGroup(
   if (becomesBoard) await retireBoard(tx)
   const known = await readGroupNames(tx)
   const others = known.filter(({ id }) => id !== group)
-  if (name && findGroup(others, name)) throw new Refusal(409, 'groupNameTaken', 'another group has this name')
+  const former = known.find(({ id }) => id === group)?.name
+  if (name && name !== former && findGroup(others, name))
+    throw new Refusal(409, 'groupNameTaken', 'another group has this name')
   const [stored] = await tx<{ id: number }[]>`
     ${group === null ? tx`insert into plenum.member_group (name) values (${name ?? null})` : tx`update plenum.member_group set name = coalesce(${name ?? null}, name) where id = ${group}`}
     returning id`
   if (!stored) throw noGroup()
   if (becomesBoard) await tx`update plenum.member_group set is_board = true where id = ${stored.id}`
-  const former = known.find(({ id }) => id === group)?.name
   if (name && former && name !== former) await renameChosenGroup(tx, former, name)
   const present = new Set(await readPresentMembers(tx, stored.id))
-  // A form sends the members that it has shown, even if only the name was changed.
+  // The present members are also given if only the name was changed.
   if (members && (new Set(members).size !== present.size || members.some((id) => !present.has(id)))) {
     await replaceMembers(tx, stored.id, members, organiser)
   } else {

@@ -1,7 +1,7 @@
 import { addressKey, keptSpelling } from '../../secretariat/mail-address.ts'
 import { accountKey, bareAccount, withoutRemark } from '../list/accounts.ts'
 import { particularsIn } from '../list/particulars.ts'
-import type { Listed, Particulars } from '../list/types.ts'
+import type { Listed, Particulars, Meaning } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
 import { isNamedByAddress } from '../list/same-person.ts'
 import { type Pair, shareRows, takeDuplicates, takeNamesakes } from './duplicates.ts'
@@ -28,6 +28,17 @@ export type Known = Member & Readonly<{ isUnlisted?: boolean }>
 /** Whether somebody is invited to meetings, up to their last day. */
 export const isInvited = (one: Pick<Known, 'entitled' | 'isVoteless' | 'isUnlisted'>): boolean =>
   one.entitled || (one.isVoteless === true && one.isUnlisted !== true)
+
+/** The one choice that `entitled` and `isVoteless` store. */
+export function statusOf(one: Parameters<typeof isInvited>[0]): Meaning {
+  if (one.entitled) return 'votes'
+  return isInvited(one) ? 'voteless' : 'left'
+}
+
+export const storedStatus = (status: Meaning): { entitled: boolean; isVoteless: boolean } => ({
+  entitled: status === 'votes',
+  isVoteless: status === 'voteless',
+})
 
 /** For a doubtful row, by its number: whether it is the member whom it resembles. */
 export type Answers = Readonly<Record<string, boolean>>

@@ -13,7 +13,8 @@ import { censusLine } from '../voting/lines.ts'
 import { changeMandate } from '../voting/mandate.ts'
 import { newcomersTo } from '../voting/names.ts'
 import { afterTiebreak } from '../voting/lots.ts'
-import type { Rules } from './rules.ts'
+import { parseRules, type Rules } from './rules.ts'
+import { type BaseStamps, erasesUnseen } from '../../hub/base-stamps.ts'
 import { refuse } from '../model/rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import { questionOf } from '../model/poll.ts'
@@ -27,6 +28,7 @@ type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?
 /** The commands specific to assemblies. As elsewhere, a chair's command carries its own validation error. */
 export type AssemblyCommand =
   | { type: 'setRules'; rules: Checked<Rules> }
+  | ({ type: 'setRules' } & RulesChange)
   | { type: 'changeRoll'; change: Checked<RollChange> }
   | { type: 'setWeights'; given: Checked<{ weights: GivenWeights }> }
   | { type: 'census' }
@@ -44,12 +46,15 @@ export type AssemblyCommand =
     }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
 
+type RulesChange = { changed: unknown; base: BaseStamps }
+
 export const noRules = refuse('noRules')
 const noMember = refuse('noMember')
 
 /** Decides one of these commands. The permission of `by` has already been checked. */
 export function decideAssembly(meeting: Meeting, by: Attendee, command: AssemblyCommand): Change | Rejection {
-  if (command.type === 'setRules') return setRules(meeting, by, command.rules)
+  if (command.type === 'setRules')
+    return setRules(meeting, by, 'base' in command ? changedRules(meeting, command) : command.rules)
   const { assembly } = meeting
   if (!assembly) return noRules
   switch (command.type) {
@@ -83,6 +88,16 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
     case 'breakTie':
       return decideTie(meeting, by, command.tiebreak)
   }
+}
+
+/** A rule that has a stamp and is not sent is removed. */
+function changedRules({ assembly }: Meeting, { changed, base }: RulesChange): Checked<Rules> {
+  if (typeof changed !== 'object' || changed === null) return refuse('rulesNotObject')
+  const stored = assembly?.rules ?? {}
+  const sent = { ...Object.fromEntries(Object.keys(base).map((rule) => [rule, undefined])), ...changed }
+  if (erasesUnseen(sent, stored, base)) return refuse('textChanged')
+  const merged = Object.entries({ ...stored, ...sent }).filter(([, value]) => value !== undefined)
+  return parseRules(Object.fromEntries(merged))
 }
 
 function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rules>): Change | Rejection {

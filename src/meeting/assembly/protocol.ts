@@ -3,7 +3,7 @@ import { WeightField, WeightsFields } from '../parts/shares/protocol.ts'
 import type { MemberId } from '../model/member.ts'
 import { readFields } from '../../hub/json.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { atMost, idField, textField } from '../model/fields.ts'
+import { baseField, atMost, idField, textField } from '../model/fields.ts'
 import type { PollDraft } from '../model/poll.ts'
 import { PollFields } from '../voting/poll-fields.ts'
 import type { OfPoll, V1Command } from '../commands/commands.ts'
@@ -27,7 +27,7 @@ const holder = v.nullable(v.union([v.literal('chair'), idField(missing('holder')
 
 /** The fields of each assembly command, by type (docs/clients/plenum-v1.md, Assemblies). */
 export const fields = {
-  rules: v.object({ rules: v.unknown() }),
+  rules: v.object({ rules: v.unknown(), base: baseField(invalid('base')) }),
   roll: v.pipe(
     v.object({
       user: idField(missing('user')),
@@ -133,6 +133,8 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
   switch (type) {
     case 'rules': {
       const read = readFields(fields.rules, json)
+      if (!isRejection(read) && read.base)
+        return ofAssembly({ type: 'setRules', changed: read.rules, base: read.base })
       return ofAssembly({ type: 'setRules', rules: isRejection(read) ? read : parseRules(read.rules) })
     }
     case 'roll':

@@ -348,8 +348,9 @@ export function declineForAdvance(
   return [{ type: 'rejected', job, rejection }]
 }
 
-export const declineBackground = ([job]: readonly Job[]): Answer[] | null =>
-  job?.type === 'command' ? [{ type: 'rejected', job, rejection: refuse('backgroundFrozen') }] : null
+/** Answers a command whose write has found a reason against it in the database. */
+export const declineWrite = ([job]: readonly Job[], rejection: Rejection): Answer[] | null =>
+  job?.type === 'command' ? [{ type: 'rejected', job, rejection }] : null
 
 /** The idempotency keys of the commands that may be sent again, by their clients or by other nodes. */
 function keysOf(commands: readonly AttendeeCommand[]): IdempotencyKey[] {

@@ -22,7 +22,7 @@ import {
   batch,
   decideRun,
   decisionOf,
-  declineBackground,
+  declineWrite,
   declineForAdvance,
   prioritize,
   type Timing,
@@ -31,6 +31,8 @@ import {
 import { due, nextDue } from '../commands/due.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Committed, MeetingStore } from '../store/meeting-store.ts'
+import { Contested } from '../../hub/base-stamps.ts'
+import { refuse } from '../model/rejections.ts'
 import { BackgroundFrozen } from '../preparation/advance/background.ts'
 import { AdvanceAffected } from '../preparation/advance/guard.ts'
 
@@ -118,7 +120,10 @@ function ownerRules(
     decide: (meeting, run, now) => inSteps(() => decideRun(meeting, run, now, timing), nextTurn),
     facts: factsOf,
     declined(meeting, run, error) {
-      if (error instanceof BackgroundFrozen) return declineBackground(run)
+      if (error instanceof BackgroundFrozen) return declineWrite(run, refuse('backgroundFrozen'))
+      // Only the invitation's own words are checked as they are written.
+      if (error instanceof Contested)
+        return declineWrite(run, { ...refuse('textChanged'), values: error.stored as Record<string, string> })
       return error instanceof AdvanceAffected ? declineForAdvance(meeting, run, error.values) : null
     },
     due(meeting, now, postponed, batchLimit) {

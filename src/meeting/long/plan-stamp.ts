@@ -1,5 +1,5 @@
 // The page imports this file.
-import { formStamp } from '../../hub/base-stamps.ts'
+import { stampOf } from '../../hub/base-stamps.ts'
 import { barredByName, type GroupTerms } from '../../secretariat/group-data.ts'
 import type { DeskData } from './data.ts'
 
@@ -14,5 +14,5 @@ const withoutGroupMembers = (draft: GroupTerms): object => ({
 /** Changes with whatever `POST vote.plan` replaces. */
 export function planStamp({ plan, rules }: DeskData): number {
   const questions = plan.questions.map((one) => ({ ...one, draft: withoutGroupMembers(one.draft) }))
-  return formStamp([{ ...plan, questions }, rules])
+  return stampOf([{ ...plan, questions }, rules])
 }

@@ -561,7 +561,7 @@ export const refusalCodes = {
   ),
   textChanged: forPeople(
     'Somebody else has changed this text meanwhile',
-    '`item` or `details`, whose `base` is not that of the stored text; `vote.plan` with an outdated `baseStamp`',
+    '`item`, `items`, `details` or `rules`, whose `base` is not that of what is stored; `vote.plan` with an outdated `baseStamp`',
   ),
   motionChanged: forPeople(
     'The text of the motion has changed meanwhile',

@@ -1,7 +1,6 @@
 import type * as v from 'valibot'
 import { reading } from '../../../hub/json.ts'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
-import type { Wording } from '../../../hub/wording.ts'
 import { both, type Change } from '../../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../../model/part.ts'
 import type { Attendee, InAssembly, Meeting } from '../../model/view.ts'
@@ -76,7 +75,7 @@ export function become(
   before: Agenda,
   after: Agenda | Rejection,
   lines: readonly SystemLine[] = [],
-  wording?: Wording,
+  wording?: v.InferOutput<typeof ItemsFields>['wording'],
 ): Change | Rejection {
   if (isRejection(after)) return after
   const changed = difference(before, withResults(after))

@@ -147,9 +147,10 @@ export const ImportedFields = v.object(
 
 const WordingFields = v.object(
   {
-    opening: text('text', wordingLimits.opening),
-    closing: text('text', wordingLimits.closing),
-    signature: text('text', wordingLimits.signature),
+    opening: v.exactOptional(text('text', wordingLimits.opening)),
+    closing: v.exactOptional(text('text', wordingLimits.closing)),
+    signature: v.exactOptional(text('text', wordingLimits.signature)),
+    base: baseField(invalid('base')),
   },
   missing('text'),
 )

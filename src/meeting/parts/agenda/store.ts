@@ -1,9 +1,10 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { applySave } from '../../../hub/base-stamps.ts'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import { followGroups, withOfferedGroups } from '../../preparation/groups.ts'
 import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
-import { storeWording } from '../../../secretariat/wording.ts'
+import { lockWording, storeWording } from '../../../secretariat/wording.ts'
 import { guardBackgrounds } from '../../preparation/advance/background.ts'
 import { writeItemActs } from './act-store.ts'
 import { columnOf, storedFields } from './item-fields.ts'
@@ -61,7 +62,7 @@ export const agendaStore: PartStore<'agenda'> = {
     if (stored.map(({ id }) => id).join() !== known.join())
       throw new Conflict('the agenda was changed elsewhere')
     await guardBackgrounds(tx, meeting, items)
-    if (wording) await storeWording(tx, meeting, wording)
+    if (wording) await storeWording(tx, meeting, applySave(await lockWording(tx, meeting), wording))
     const gone = known.filter((id) => !order.includes(id))
     const motions =
       (gone.length > 0 || items.some(({ by }) => by !== null)) && (await readMotions(tx, meeting))

@@ -1,37 +1,59 @@
 // Keeps a form from erasing what somebody else has stored while it was open.
-import { useRef } from 'preact/hooks'
+import { changedFields, contestedFields, type FormFields, withBase } from '../../../hub/base-stamps.ts'
 import english from '../../../texts/en/conflict.json' with { type: 'json' }
 import { askInDialog } from './ask.tsx'
-import { mergeFields, type FormFields } from './merge-fields.ts'
 import { catalogue } from './texts.ts'
 
-const t = catalogue(english)
+export const conflictText = catalogue(english)
 
-/** The fields to save. If both have changed one, it shows the other version and asks; null means that nothing is to be saved. */
+/** A field as a person reads it. */
+export type ShownField = readonly [label: string, value: string | number | boolean | null | undefined]
+
+function wordsOf(value: ShownField[1]): string {
+  if (typeof value === 'boolean') return conflictText(value ? 'yes' : 'no')
+  return String(value ?? '') || conflictText('empty')
+}
+
+/** About as many characters fit into a line of the dialog on a phone. */
+const lineLength = 28
+const maxRows = 6
+
+function rowsFor(words: string): number {
+  const rows = words.split('\n').reduce((sum, line) => sum + Math.ceil((line.length + 1) / lineLength), 0)
+  return Math.min(rows, maxRows)
+}
+
+/** Shows the fields that a save would replace, and returns whether it may. */
+export function mayReplace(theirs: readonly ShownField[], title = conflictText('title')): Promise<boolean> {
+  const fields = Array.from(new Map(theirs), ([label, value]) => (
+    <label key={label} class="their-field">
+      {label}
+      <textarea readOnly rows={rowsFor(wordsOf(value))} dir="auto" value={wordsOf(value)} />
+    </label>
+  ))
+  const children = (
+    <>
+      <p>{conflictText('about')}</p>
+      {fields}
+    </>
+  )
+  return askInDialog({ title, yes: conflictText('replace'), no: conflictText('back'), children })
+}
+
+/**
+ * For a form that is told what is stored, as at the desk. Returns its fields, in which those that were left alone take
+ * what is stored now. If both have changed one, it asks; null means that nothing is to be saved.
+ */
 export async function reconcile<Typed extends FormFields>(
   seen: FormFields,
   typed: Typed,
   stored: FormFields,
+  described: Record<keyof Typed, ShownField>,
 ): Promise<Typed | null> {
-  const { merged, unseen } = mergeFields(seen, typed, stored)
-  if (!unseen) return merged
-  const children = (
-    <>
-      <p>{t('about')}</p>
-      {unseen.length > 0 && (
-        <textarea readOnly rows={6} dir="auto" aria-label={t('title')} value={unseen.join('\n\n')} />
-      )}
-    </>
-  )
-  return (await askInDialog({ title: t('title'), yes: t('replace'), no: t('back'), children }))
-    ? merged
-    : null
-}
-
-/** For a form whose fields follow `stored` until they are `touched`: each as it was last shown. */
-export function useSeen(stored: object | null | undefined, touched: object): Record<string, unknown> {
-  const seen = useRef<Record<string, unknown>>({})
-  const held = Object.keys(touched).map((field) => [field, seen.current[field]] as const)
-  seen.current = { ...stored, ...Object.fromEntries(held) }
-  return seen.current
+  const own = changedFields(seen, typed)
+  const contested = contestedFields(own, stored, withBase(own, seen).base)
+  if (contested.length > 0 && !(await mayReplace(contested.map((field: keyof Typed) => described[field]))))
+    return null
+  const theirs = Object.fromEntries(Object.keys(typed).map((field) => [field, stored[field]]))
+  return { ...typed, ...changedFields(seen, theirs), ...own }
 }

@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import type { FormFields } from '../../../hub/base-stamps.ts'
 import { randomId } from '../kit/id.ts'
 import { read, request } from '../kit/request.ts'
 import { useAwaiting } from './awaiting.ts'
@@ -12,11 +13,14 @@ type Values = Readonly<Record<string, string | number>>
 export class Refused extends Error {
   readonly code: string
   readonly values: Values
+  /** What somebody else has stored in the fields that a save would have replaced. */
+  readonly stored: FormFields | undefined
 
-  constructor(code: string, values: Values = {}, message = code) {
+  constructor(code: string, values: Values = {}, message = code, stored?: FormFields) {
     super(message)
     this.code = code
     this.values = values
+    this.stored = stored
   }
 }
 
@@ -60,7 +64,9 @@ function change(method: string, address: string, body: unknown, asked: string): 
 }
 
 /** The association names a refusal by `error` and `message`, and the meeting door by `code` and `text`. */
-type RefusalData = Partial<Record<'error' | 'message' | 'code' | 'text', string> & { values: Values }>
+type RefusalData = Partial<
+  Record<'error' | 'message' | 'code' | 'text', string> & { values: Values; stored: FormFields }
+>
 
 /** Asks the server. A `Blob` is sent as it is, any other body as JSON. The answer is JSON, or a `Blob`. Throws `Refused`. */
 export async function send(
@@ -90,14 +96,14 @@ export async function send(
     else if (method !== 'GET') changeIds.clear()
     return answer
   }
-  const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
+  const { code, text, error = code, message = text, values, stored } = (answer ?? {}) as RefusalData
   if (
     error === 'advanceAffected' &&
     (await askAboutAdvance(values ?? {}, address.includes('/api/meetings/')))
   )
     return await send(method, address, body, true)
   if (error === 'signedOut') dispatchEvent(new Event(signedOut))
-  throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message)
+  throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message, stored)
 }
 
 /** Asks a route of the API, such as `call('GET', '/members')`. */

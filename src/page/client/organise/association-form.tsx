@@ -1,52 +1,60 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { maxPostalAddress, type Overview } from '../../../association/data.ts'
-import { languageNames, languages } from '../../../texts/languages.ts'
+import { maxPostalAddress } from '../../../association/data.ts'
+import { type Language, languageNames, languages } from '../../../texts/languages.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction } from './api.ts'
 import { AddressField, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
-import { reconcile } from '../kit/reconcile.tsx'
-import type { FormFields } from '../kit/merge-fields.ts'
+import { saveChanges, useFields } from './save-changes.ts'
 
-const withOwnAddress = (association: Overview): Overview & FormFields => ({
-  ...association,
-  email: association.organiser.email,
-})
+const known = (language: string): Language => languages.find((one) => one === language) ?? 'en'
 
 export function AssociationForm(
   props: SectionProps & { submit: string; isPlain?: boolean; isFirstStep?: boolean; onSaved: () => void },
 ): JSX.Element {
   const { association, onChange, submit, isPlain = false, isFirstStep = false, onSaved } = props
-  const [name, setName] = useState(association.name)
-  const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
-  const [zone, setZone] = useState(association.zone ?? ownZone())
+  const ownEmail = association.organiser.email ?? ''
+  const form = useFields(
+    { ...association, zone: association.zone ?? '', email: ownEmail },
+    {
+      ...(association.name === '' && { language: t.language }),
+      ...(!association.zone && { zone: ownZone() }),
+    },
+  )
+  const { seen, change } = form
+  const { name, language, zone, postalAddress, email } = form.values
   const isAdministrator = association.role === 'administrator'
   const isUnnamed = isAdministrator && association.organiser.name === ''
   const [organiser, setOrganiser] = useState('')
-  const [email, setEmail] = useState(association.organiser.email ?? '')
-  const [postalAddress, setPostalAddress] = useState(association.postalAddress)
   // A new association is asked for it when its first letters need it.
   const hasPostalField = association.role !== 'groupOrganiser' && !isFirstStep
-  const [seen, setSeen] = useState<FormFields>(withOwnAddress(association))
   const save = async (): Promise<void> => {
-    const typed = { name, language, zone, postalAddress, email: email || null }
-    const stored = withOwnAddress(await call('GET', '/association'))
-    const merged = await reconcile(seen, typed, stored)
-    if (!merged) return
-    const { postalAddress: postal, ...settings } = merged
-    if (!isAdministrator) await call('PUT', '/own-address', { email: settings.email })
-    else
-      await call('PUT', '/association', {
-        ...settings,
-        language: languages.find((one) => one === settings.language) ?? 'en',
-        ...(isUnnamed && { organiser }),
+    const own = email !== seen.email && { email: email || null }
+    if (postalAddress !== seen.postalAddress)
+      await saveChanges({
+        seen,
+        values: { postalAddress },
+        describe: (theirs) => ({ postalAddress: [t('association.postalAddress'), theirs.postalAddress] }),
+        send: (changes) => call('PUT', '/postal-address', changes),
       })
-    if (postal !== stored.postalAddress) await call('PUT', '/postal-address', { postalAddress: postal })
-    setSeen(typed)
+    if (isAdministrator)
+      await saveChanges({
+        seen,
+        values: { name, language: known(language), zone },
+        describe: (theirs) => ({
+          name: [t('association.name'), theirs.name],
+          language: [t('association.language'), languageNames[theirs.language]],
+          zone: [t('zone'), theirs.zone],
+        }),
+        send: (changes) =>
+          call('PUT', '/association', { ...changes, ...own, ...(isUnnamed && { organiser }) }),
+      })
+    else if (own) await call('PUT', '/own-address', own)
     await onChange()
+    form.end()
     onSaved()
   }
   return (
@@ -59,7 +67,7 @@ export function AssociationForm(
                 required
                 limit={200}
                 value={name}
-                onInput={(event) => setName(event.currentTarget.value)}
+                onInput={(event) => change({ name: event.currentTarget.value })}
               />
             </Field>
           )}
@@ -68,7 +76,7 @@ export function AssociationForm(
               <LimitedInput
                 limit={maxPostalAddress}
                 value={postalAddress}
-                onInput={(event) => setPostalAddress(event.currentTarget.value)}
+                onInput={(event) => change({ postalAddress: event.currentTarget.value })}
               />
             </Field>
           )}
@@ -89,12 +97,12 @@ export function AssociationForm(
         label={t('organisers.own')}
         hint={t('organisers.ownAbout')}
         value={email}
-        onInput={setEmail}
+        onInput={(typed) => change({ email: typed })}
       />
       {isAdministrator && (
         <div class="pair">
           <Field label={t('association.language')}>
-            <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>
+            <select value={language} onChange={(event) => change({ language: event.currentTarget.value })}>
               {languages.map((one) => (
                 <option key={one} value={one} lang={one}>
                   {languageNames[one]}
@@ -102,7 +110,7 @@ export function AssociationForm(
               ))}
             </select>
           </Field>
-          <ZoneField zone={zone} onChange={setZone} />
+          <ZoneField zone={zone} onChange={(chosen) => change({ zone: chosen })} />
         </div>
       )}
     </Form>

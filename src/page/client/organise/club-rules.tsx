@@ -1,19 +1,38 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { maxPaperMegabytes } from '../../../association/data.ts'
+import { todayIn } from '../../../association/list/dates.ts'
 import { addressOf, call, useAction, useLoaded } from './api.ts'
 import { Asking, Fault, Field, Form } from './controls.tsx'
 import { PaperChooser, requirePaperSize } from './papers.tsx'
 import { useRole } from './role.ts'
+import { saveChanges } from './save-changes.ts'
 import { t } from './texts.ts'
 import { dayOf } from './when.ts'
+
+type RulesFile = Readonly<{ name: string; day: string }> | null
+
+/** Puts `next` in the place of `seen`. `send` gets the stamp of what is replaced. */
+const replaceRules = (
+  seen: RulesFile,
+  next: RulesFile,
+  send: (base: string) => Promise<unknown>,
+): Promise<unknown> =>
+  saveChanges({
+    seen: { rules: seen },
+    values: { rules: next },
+    describe: ({ rules }) => ({
+      rules: [t('clubRules'), rules && `${t('clubRules.file', { day: dayOf(rules.day) })} (${rules.name})`],
+    }),
+    send: ({ base }) => send(String(base['rules'])),
+  })
 
 /** The one file with the association's rules. */
 export function ClubRules(): JSX.Element | null {
   const { data, fault, reload } = useLoaded('/club-rules')
   const [chosen, choose] = useState<File | null>(null)
   const mayEdit = useRole() !== 'groupOrganiser'
-  const rules = data?.rules
+  const rules = data?.rules ?? null
   if (!rules && !mayEdit) return null
   return (
     <section class="card stack">
@@ -27,7 +46,7 @@ export function ClubRules(): JSX.Element | null {
         </p>
       )}
       {mayEdit && <p class="hint">{t('clubRules.about', { megabytes: maxPaperMegabytes })}</p>}
-      {chosen && <DateForm file={chosen} onDone={() => reload().then(() => choose(null))} />}
+      {chosen && <DateForm file={chosen} rules={rules} onDone={() => reload().then(() => choose(null))} />}
       {mayEdit && !chosen && (
         <div class="row">
           <PaperChooser
@@ -41,7 +60,11 @@ export function ClubRules(): JSX.Element | null {
               label={t('remove')}
               title={t('remove.title', { name: rules.name })}
               yes={t('remove')}
-              onYes={() => call('DELETE', '/club-rules').then(reload)}
+              onYes={() =>
+                replaceRules(rules, null, (base) => call('DELETE', `/club-rules?base=${base}`)).finally(
+                  reload,
+                )
+              }
             >
               <p>{t('clubRules.removing')}</p>
             </Asking>
@@ -52,14 +75,15 @@ export function ClubRules(): JSX.Element | null {
   )
 }
 
-function DateForm({ file, onDone }: { file: File; onDone: () => Promise<void> }): JSX.Element {
+type FormProps = { file: File; rules: RulesFile; onDone: () => Promise<void> }
+
+function DateForm({ file, rules, onDone }: FormProps): JSX.Element {
   const [day, setDay] = useState('')
   const store = async (): Promise<void> => {
     requirePaperSize(file)
-    await call(
-      'PUT',
-      `/club-rules?${new URLSearchParams({ name: file.name.slice(-200), day }).toString()}`,
-      file,
+    const next = { name: file.name.slice(-200), day }
+    await replaceRules(rules, next, (base) =>
+      call('PUT', `/club-rules?${new URLSearchParams({ ...next, base }).toString()}`, file),
     )
     await onDone()
   }
@@ -75,7 +99,7 @@ function DateForm({ file, onDone }: { file: File; onDone: () => Promise<void> })
           required
           type="date"
           min="1900-01-01"
-          max="2999-12-31"
+          max={todayIn(null)}
           value={day}
           onInput={({ currentTarget }) => setDay(currentTarget.value)}
         />

@@ -6,8 +6,7 @@ import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { goTo } from './section.ts'
 import { t } from './texts.ts'
-import { reconcile } from '../kit/reconcile.tsx'
-import { withBase } from '../../../hub/base-stamps.ts'
+import { saveChanges } from './save-changes.ts'
 import { useDraft } from '../kit/drafts/use-draft.ts'
 import { useOwnDrafts } from './drafts.ts'
 
@@ -19,13 +18,17 @@ export function LegalForm(): JSX.Element {
 
 function LegalFields({ known }: { known: Record<LegalKind, string> }): JSX.Element {
   const draft = useDraft(useOwnDrafts(), 'legal', known, (typed) => Object.values(typed))
-  const { values: texts, seen } = draft
+  const { values: texts } = draft
   const action = useAction()
   const save = async (): Promise<void> => {
-    const stored = await call('GET', '/legal')
-    const merged = await reconcile(seen, texts, stored)
-    if (!merged) return
-    await call('PUT', '/legal', withBase(merged, stored))
+    await saveChanges({
+      ...draft,
+      describe: ({ privacy, imprint }) => ({
+        privacy: [helpWords('privacy'), privacy],
+        imprint: [helpWords('imprint'), imprint],
+      }),
+      send: (changes) => call('PUT', '/legal', changes),
+    })
     draft.end()
     goTo('settings')
   }

@@ -1,17 +1,17 @@
 import type { JSX } from 'preact'
 import type { MeetingData, MeetingSummary } from '../../../association/data.ts'
-import { meetingStamp } from '../../../association/meeting-stamp.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
-import { PeopleField } from './people-field.tsx'
+import { namesWith, PeopleField } from './people-field.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { timeOf } from './when.ts'
 import { WhenField } from './when-field.tsx'
 import { ownZone, ZoneField } from './zone-field.tsx'
 import { countLeftOut, LostVoteBox } from './lost-vote-box.tsx'
-import { WhoField } from './who-field.tsx'
-import { reconcile } from '../kit/reconcile.tsx'
+import { type Who, WhoField, whoWords } from './who-field.tsx'
+import { saveChanges } from './save-changes.ts'
 import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
 import { useCopiedApprovals } from './copied-approvals.tsx'
@@ -26,6 +26,10 @@ type Props = Pick<SectionProps, 'association'> & {
   earlier?: readonly MeetingSummary[]
   onSaved: (id: number) => Promise<void>
 }
+
+/** A group's members follow the group, so nobody changes them here. */
+const withoutGroupMembers = <Plan extends Who>(plan: Plan): Plan =>
+  plan.group ? { ...plan, members: null } : plan
 
 export function MeetingForm({ association, meeting, source, earlier = [], onSaved }: Props): JSX.Element {
   const { data: people, fault } = useLoaded('/people')
@@ -78,6 +82,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       }),
     })
   }
+  const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
@@ -86,14 +91,26 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       draft.end()
       return await onSaved(id)
     }
-    const stored = await call('GET', `/meetings/${meeting.id}`)
-    const merged = await reconcile(seen, plan, { ...stored, chairs: stored.chairs.map(({ id }) => id) })
-    if (!merged) return
-    await call('PUT', `/meetings/${meeting.id}`, { ...merged, baseStamp: meetingStamp(stored) })
+    const { copyOf: _, ...values } = withoutGroupMembers(plan)
+    await saveChanges({
+      seen: withoutGroupMembers(seen),
+      values,
+      together: ['group', 'members'],
+      describe: (theirs) => ({
+        title: [t('meeting.title'), theirs.title],
+        when: [t('meeting.when'), timeOf(theirs)],
+        zone: [t('zone'), theirs.zone],
+        place: [t('meeting.place'), theirs.place],
+        call: [t('meeting.call'), theirs.call],
+        chairs: [t('meeting.chairs'), namesWith(theirs.chairs, [...guests, ...people])],
+        group: [t('meeting.who'), whoWords(theirs, people, groups)],
+        members: [t('meeting.who'), whoWords(theirs, people, groups)],
+      }),
+      send: (changes) => call('PUT', `/meetings/${meeting.id}`, changes),
+    })
     draft.end()
     await onSaved(meeting.id)
   }
-  const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))
   const isOpen = meeting?.state === 'open'
   return (
     <Form

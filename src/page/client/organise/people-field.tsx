@@ -20,6 +20,9 @@ const maxShown = 100
 const maxUnsearched = 12
 const maxNamed = 5
 
+export const namesWith = (ids: readonly number[], people: readonly Person[]): string =>
+  t.list(people.filter(({ id }) => ids.includes(id)).map(({ name }) => name))
+
 /** Chooses some of any number of members. */
 export function PeopleField({
   label,

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { GroupData, Person } from '../../../association/data.ts'
 import { isUnnamedBoard } from './board-name.ts'
 import { Field } from './controls.tsx'
-import { PeopleField } from './people-field.tsx'
+import { namesWith, PeopleField } from './people-field.tsx'
 import { useRole } from './role.ts'
 import { t } from './texts.ts'
 
@@ -19,6 +19,15 @@ type Props = {
   /** Whether its numbers leave out the members without a vote. */
   countsVoters?: boolean
   onChange: (who: Who) => void
+}
+
+export function whoWords(
+  { group, members }: Who,
+  people: readonly Person[],
+  groups: readonly GroupData[],
+): string {
+  if (group) return groups.find(({ id }) => id === group)?.name ?? t('group.follows')
+  return members ? namesWith(members, people) : t('meeting.all', { n: people.length })
 }
 
 /** Chooses whom a meeting or vote is for: all members, a group, or some by name. */

@@ -112,13 +112,10 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     )
   })
 
-  /** Saves, and lets another's change in just before the page's request. The page then has to save again. */
-  async function saveBeside(
-    page,
-    isSaving,
-    changeFirst,
-    save = () => press(page.locator('button[type=submit].main')),
-  ) {
+  const submit = (page) => press(page.locator('button[type=submit].main'))
+
+  /** Lets another's change in just before the page's request. */
+  async function changeBefore(page, isSaving, changeFirst) {
     let isDue = true
     await page.route('**/*', async (route) => {
       if (isDue && isSaving(route.request())) {
@@ -127,6 +124,11 @@ suite('two people edit one text', { skip: noChromium }, async () => {
       }
       await route.continue()
     })
+  }
+
+  /** A vote's plan is saved whole, so the page has to save again. */
+  async function saveBeside(page, isSaving, changeFirst, save = () => submit(page)) {
+    await changeBefore(page, isSaving, changeFirst)
     await save()
     const refusal = page.getByText('Not saved: somebody else has just changed')
     await assertInSight(refusal)
@@ -163,11 +165,12 @@ suite('two people edit one text', { skip: noChromium }, async () => {
     const earlier = inHours(100)
     await unfold(page, 'voters')
     await fillIn(labelled(page, 'Voting ends'), earlier)
-    await saveBeside(
+    await changeBefore(
       page,
       (request) => request.method() === 'PUT' && request.postDataJSON().until === earlier,
       async () => club.ok('PUT', path, { ...(await club.ok('GET', path)), chairs: [bo] }),
     )
+    await submit(page)
     await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
     const saved = await club.ok('GET', path)
     assert.deepEqual([saved.until, saved.chairs.map(({ id }) => id)], [earlier, [bo]])
@@ -262,12 +265,13 @@ suite('two people edit one text', { skip: noChromium }, async () => {
       mayComplain: /409/,
     })
     await page.getByLabel('Title').fill('My title')
-    await saveBeside(
+    await changeBefore(
       page,
       (request) => request.method() === 'PUT',
       async () =>
         club.ok('PUT', path, { ...(await club.ok('GET', path)), place: 'Their hall', chairs: [bo] }),
     )
+    await submit(page)
     await page.waitForURL(({ hash }) => !hash.endsWith('/change'))
     const { title, place, chairs } = await club.ok('GET', path)
     assert.deepEqual([title, place, chairs.map((one) => one.id)], ['My title', 'Their hall', [bo]])

@@ -1,10 +1,12 @@
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { wordingLimits } from '../../../../meeting/parts/agenda/data.ts'
 import { maxInvitationBytes } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
 import { keptItems } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
+import { mayReplace as mayReplaceTexts } from '../../kit/reconcile.tsx'
+import { changedFields, type FormFields, withBase } from '../../../../hub/base-stamps.ts'
 import { Tick } from '../choice-fields.tsx'
 import { TextField } from '../rules/fields.tsx'
 import { AgendaPreview, OtherLines } from './agenda-preview.tsx'
@@ -18,12 +20,14 @@ import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { everyone } from '../../live/assembly/names.ts'
 import { useSearch, useTools } from '../../live/hooks.ts'
+import type { Refusal, State } from '../../live/state.ts'
 import { AskForMembers } from '../member-picker.tsx'
 import { pasteAgenda } from './pasted-html.ts'
 import { mayBeName } from './pasted-names.ts'
 import { WordsQuestion } from './pasted-ticks.tsx'
 
 const maxNamed = 12
+const parts = ['opening', 'closing', 'signature'] as const
 
 const blank = {
   text: '',
@@ -40,7 +44,6 @@ function wordingOf(text: string, { within, items }: PastedAgenda): ReturnType<ty
     from: Math.min(...within.map(({ line }) => line)),
     to: Math.max(...within.map(({ end }) => end)),
   })
-  const parts = ['opening', 'closing', 'signature'] as const
   const fits =
     parts.every((part) => wording[part].length <= wordingLimits[part]) &&
     bytesOf(items, wording) <= maxCommandBytes
@@ -61,6 +64,26 @@ function useNameSearch({ items }: PastedAgenda, isListPartial: boolean): boolean
     setSought((before) => [...before, name])
   })
   return next !== undefined
+}
+
+/** If a paste is refused because the invitation has words of its own, shows them and asks. */
+function useQuestionOnWording({ refusals }: State, onYes: (replaced: FormFields) => void): void {
+  const { client } = useTools()
+  const refusal = refusals.find(({ code, command }) => code === 'textChanged' && command?.type === 'items')
+  const agreed = useRef<FormFields>({})
+  async function ask({ key, values = {} }: Refusal): Promise<void> {
+    const theirs = parts
+      .filter((part) => part in values)
+      .map((part) => [t(`paste.${part}`), values[part]] as const)
+    const isAgreed = await mayReplaceTexts(theirs, t('paste.hasWording'))
+    client.dismissRefusal(key)
+    if (!isAgreed) return
+    agreed.current = { ...agreed.current, ...values }
+    onYes(agreed.current)
+  }
+  useEffect(() => {
+    if (refusal) void ask(refusal)
+  }, [refusal?.key])
 }
 
 /** Adds typed items or those of a pasted invitation, after showing them. Until the opening they can replace the agenda. */
@@ -92,7 +115,8 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const isUnread = !starts.isOpen && items.length > 2 && items.every(({ kind }) => kind === 'other')
   // A whole invitation would push its items out of sight.
   const isChecking = isPasted && (items.length > 1 || starts.isOpen) && pasted.fault === null
-  const store = (): void =>
+  // The desk does not show the invitation's words. It is told those that a letter would replace.
+  const store = (replaced: FormFields = {}): void =>
     send({
       type: 'items',
       items: items.map(sentFields).map(({ majority, ...item }) => ({
@@ -100,8 +124,9 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         ...(majority && { draft: { question: '', majority, inherits: true } }),
       })),
       replace,
-      ...(wording && { wording }),
+      ...(wording && { wording: withBase(changedFields({}, wording), replaced) }),
     })
+  useQuestionOnWording(state, store)
   const storeOrAsk = (): void => (gone.length > 0 ? setAsking(true) : store())
   return (
     <Panel
@@ -176,7 +201,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           title={t('paste.replaceAsk')}
           yes={t('paste.replace')}
           no={t('cancel')}
-          onYes={store}
+          onYes={() => store()}
           onClose={() => setAsking(false)}
         >
           <p>{t('paste.removes')}</p>

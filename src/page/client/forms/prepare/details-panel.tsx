@@ -4,12 +4,14 @@ import { List } from '../choice-fields.tsx'
 import { TextField } from '../rules/fields.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
+import { reconcile, type ShownField } from '../../kit/reconcile.tsx'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
+
+type Typed = 'association' | 'kind' | 'place' | 'timezone' | 'call' | 'register'
 
 /** What the head of the minutes says about the meeting. */
 export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
@@ -24,8 +26,16 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
   // Only what was touched is sent, so that it overwrites nothing that an organiser has changed meanwhile.
   const { changed, seen, change } = draft
   const { send, isBusy } = useSendDraft(state, draft, onClose)
+  const theirs = (name: Typed): ShownField => [t(`details.${name}`), details[name]]
   const store = async (): Promise<void> => {
-    const merged = await reconcile(seen, changed, details)
+    const merged = await reconcile(seen, changed as Partial<Pick<Details, Typed>>, details, {
+      association: theirs('association'),
+      kind: theirs('kind'),
+      place: theirs('place'),
+      timezone: theirs('timezone'),
+      call: theirs('call'),
+      register: theirs('register'),
+    })
     if (merged) send({ type: 'details', ...withBase(merged, details) })
   }
   const shown = {
@@ -33,12 +43,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
     association: details.association || (assembly?.rules.association ?? ''),
     ...changed,
   }
-  const field = (
-    name: Exclude<
-      keyof Details,
-      'papers' | 'isAtTable' | 'isPast' | 'typedUpBy' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'
-    >,
-  ) => ({
+  const field = (name: Typed) => ({
     label: t(`details.${name}`),
     value: shown[name] ?? '',
     onChange: (value: string) => change({ [name]: value }),

@@ -35,10 +35,11 @@ import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { nameIn } from '../../live/assembly/names.ts'
 import { stateChange, titleAfterEdit } from './item-changes.ts'
+import { describeItem } from './their-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
 
 type ItemProps = PanelProps & { item: Item }
-type Changed = Omit<ItemPatch, 'item' | 'state'>
+type Changed = Pick<ItemPatch, keyof ReturnType<typeof describeItem>>
 type ItemFields = Changed & { candidacies: readonly Candidacy[]; isRewritten: boolean }
 
 const isSame = (one: Candidate, other: Candidate): boolean =>
@@ -126,9 +127,12 @@ function AllowSecret({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
   const { assembly } = state
   if (!assembly?.forecast || assembly.rules.secretVotes || !isChair(state)) return null
-  const rules = { ...assembly.rules, secretVotes: true }
   return (
-    <button type="button" class="link" onClick={() => client.give({ type: 'rules', rules })}>
+    <button
+      type="button"
+      class="link"
+      onClick={() => client.give({ type: 'rules', rules: { secretVotes: true }, base: {} })}
+    >
       {t('secret.allow')}
     </button>
   )
@@ -180,11 +184,18 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const store = async (): Promise<void> => {
-    const merged = await reconcile(form.seen, changed, known)
+    const merged = await reconcile(form.seen, changed, known, describeItem(known, state))
     if (!merged) return
+    // The desk is sent a draft with the terms that it inherits, so its stamp would not be that of the stored one.
+    const { draft: ownTerms, ...stamped } = merged
     send(
       ...(kind === 'motion' ? keepingRelations(state, known) : []),
-      { type: 'item', item: id, ...withBase(merged, known) },
+      {
+        type: 'item',
+        item: id,
+        ...withBase(stamped, known),
+        ...(ownTerms !== undefined && { draft: ownTerms }),
+      },
       ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
     )
   }

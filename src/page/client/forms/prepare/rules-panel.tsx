@@ -24,6 +24,8 @@ import { Section } from './section.tsx'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
+import { changedFields, withBase } from '../../../../hub/base-stamps.ts'
+import { describeRules, type EditedRules } from './their-rules.ts'
 import { useSend } from '../../live/send.ts'
 
 const maxNamed = 10
@@ -170,17 +172,23 @@ export function RulesPanel({
     else edit(own ? { ...own, secretVotes, call, firstCallDate, noticeDays, motionDays } : asOwn(rules))
   }
   const lost = voidUnder(rules, state.mandates)
-  // Rules depend on each other, so two people's are never mixed.
-  const store = (): void =>
-    void reconcile(
-      { rules: seen },
-      { rules: choice === 'own' ? asOwn(rules) : rules },
-      { rules: known },
-    ).then((merged) => merged && send({ type: 'rules', ...merged }))
+  async function store(): Promise<void> {
+    const typed = choice === 'own' ? asOwn(rules) : rules
+    if (!state.assembly) return send({ type: 'rules', rules: typed })
+    // A preset may lack a rule that is stored.
+    const none = Object.fromEntries(Object.keys(known).map((rule) => [rule, undefined]))
+    const { preset, source, ...values } = { ...none, ...typed }
+    const merged = await reconcile<EditedRules>(seen, values, known, describeRules(known))
+    if (!merged) return
+    const whole = { ...known, ...merged, ...changedFields(seen, { preset, source }) }
+    // Two people's rules together may be neither's preset.
+    const { base, ...changed } = withBase(changedFields(known, presetOf(whole) ? whole : asOwn(whole)), known)
+    send({ type: 'rules', rules: changed, base })
+  }
   const save = {
     label: t('rules.save'),
     disabled: isBusy,
-    onPress: () => (lost.length > voidUnder(known, state.mandates).length ? setAsking(true) : store()),
+    onPress: () => (lost.length > voidUnder(known, state.mandates).length ? setAsking(true) : void store()),
   }
   const fields = { rules, onChange }
   // It goes by the stored rules, so that the list does not move while somebody chooses from it.
@@ -222,7 +230,7 @@ export function RulesPanel({
           title={t('void', { n: lost.length })}
           yes={t('rules.save')}
           no={t('void.back')}
-          onYes={store}
+          onYes={() => void store()}
           onClose={() => setAsking(false)}
         >
           <ul>

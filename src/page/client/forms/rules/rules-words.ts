@@ -1,3 +1,4 @@
+import { needsSentence } from '../../ballot/terms.ts'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import { t } from './texts.ts'
 
@@ -16,6 +17,26 @@ export function majorityName(name: string): string {
   const key = `majority.named.${name}`
   return t.has(key) ? t(key) : name
 }
+
+function majorityWords(name: string, majority: Majority): string {
+  const quorums = [
+    ['majority.quorum', majority.quorum],
+    ['majority.quorumAgain', majority.quorumAtSecondCall],
+    ['majority.sharesQuorum', majority.sharesQuorum],
+    ['majority.sharesQuorumAgain', majority.sharesQuorumAtSecondCall],
+  ] as const
+  const said = quorums.flatMap(([label, need]) => {
+    if (!need) return []
+    return `${t(label)}: ${Array.isArray(need) ? shareName({ need, atLeast: true }) : t('members', { n: need.persons })}`
+  })
+  const needs = needsSentence({ kind: 'motion', question: '', answers: [], majority })
+  return [`${majorityName(name)}: ${needs}`, ...said].join('\n')
+}
+
+export const majoritiesWords = ({ majorities }: Rules): string =>
+  Object.entries(majorities)
+    .map(([name, majority]) => majorityWords(name, majority))
+    .join('\n\n')
 
 /** The quorum in a few words. */
 export function quorumWords({ quorum, call }: Rules): string {

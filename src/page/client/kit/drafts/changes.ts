@@ -1,6 +1,6 @@
 // What a draft holds of its form. Pure functions.
 
-import type { FormFields } from '../merge-fields.ts'
+import type { FormFields } from '../../../../hub/base-stamps.ts'
 
 /** `base` has what was stored in each changed field when its change began. */
 export type Changes = Readonly<{ changed: FormFields; base: FormFields }>

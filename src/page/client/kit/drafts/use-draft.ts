@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useReducer } from 'preact/hooks'
 import { useWarningWhile } from '../leave-warning.ts'
-import type { FormFields } from '../merge-fields.ts'
+import type { FormFields } from '../../../../hub/base-stamps.ts'
 import { type Changes, hasChanges, joinWords, noChanges, unsavedIn, withChange } from './changes.ts'
 import { type Drafts, draftWritten, type NamedDraft, type StoredDrafts } from './store.ts'
 
@@ -24,7 +24,7 @@ export type FormDraft<Fields> = DraftHandle &
     /** Fields follow what is stored until they are touched. */
     values: Fields
     changed: Partial<Fields>
-    /** The version that the changes began from, for `reconcile`. */
+    /** The version that the changes began from. */
     seen: Fields
     change: (more: Partial<Fields> | ((before: Fields) => Partial<Fields>)) => void
     field: <Name extends keyof Fields>(name: Name) => DraftField<Fields[Name]>

@@ -90,7 +90,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
 export type OwnerAndDay = { user?: number; owner?: string; due?: string | null }
 
 export type AssemblyCommand =
-  | { type: 'rules'; rules: Rules }
+  | { type: 'rules'; rules: Partial<Rules>; base?: BaseStamps }
   | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
   | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' | 'unopen' }

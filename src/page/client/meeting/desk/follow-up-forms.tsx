@@ -6,7 +6,7 @@ import type { TimedNote } from '../../../../meeting/parts/timed-notes/data.ts'
 import { AskForMembers, MemberPicker } from '../../forms/member-picker.tsx'
 import { Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
+import { reconcile, type ShownField } from '../../kit/reconcile.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { OwnerAndDay } from '../../live/assembly/protocol.ts'
 import type { Command } from '../../live/protocol.ts'
@@ -82,6 +82,11 @@ const ownerAndDayOf = ({ owner, due }: Partial<Owned>): OwnerAndDay => ({
   ...(due !== undefined && { due }),
 })
 
+const describeOwned = ({ followUp }: Item): Record<keyof Owned, ShownField> => ({
+  owner: [t('follow.owner'), followUp?.owner],
+  due: [t('follow.due'), followUp?.due],
+})
+
 const entryWords = (text: string, { owner, due }: Partial<Owned>): string[] => [
   [text, typeof owner === 'string' && owner, due].filter(Boolean).join(', '),
 ]
@@ -146,7 +151,10 @@ export function TaskForm({
   const [title, write] = draft.field('text')
   async function commands(): Promise<Command[]> {
     if (!task) return [{ type: 'task', parent, title, ...ownerAndDayOf(draft.changed) }]
-    const merged = await reconcile(draft.seen, { ...draft.changed, text: title }, stored)
+    const merged = await reconcile(draft.seen, { ...draft.changed, text: title }, stored, {
+      text: [t('follow.task'), task.title],
+      ...describeOwned(task),
+    })
     if (!merged) return []
     return [
       { type: 'item', item: task.id, ...withBase({ title: merged.text }, task) },
@@ -181,7 +189,10 @@ export function KeepOpenForm({ item, ...panel }: PanelProps & { item: Item }): J
   // An item that began in this meeting needs no mark to be closed.
   const status = chosen === 'done' && !item.origin ? null : chosen
   async function commands(): Promise<Command[]> {
-    const merged = await reconcile(draft.seen, draft.changed, stored)
+    const merged = await reconcile(draft.seen, draft.changed, stored, {
+      status: [t('follow.keep'), t(`follow.${stored.status}`)],
+      ...describeOwned(item),
+    })
     return merged ? [{ type: 'keepopen', item: item.id, status, ...ownerAndDayOf(merged) }] : []
   }
   return (
@@ -212,7 +223,7 @@ export function NoteForm({
   const [text, write] = draft.field('text')
   async function commands(): Promise<Command[]> {
     if (!note) return [{ type: 'minute', item, text }]
-    const merged = await reconcile(seen, { text }, note)
+    const merged = await reconcile(seen, { text }, note, { text: [t('follow.note'), note.text] })
     return merged ? [{ type: 'minute', note: note.id, ...withBase(merged, note) }] : []
   }
   return (

@@ -2,6 +2,7 @@ import { withBase } from '../../../../hub/base-stamps.ts'
 import { reconcile } from '../../kit/reconcile.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Command } from '../../live/protocol.ts'
+import { t } from './texts.ts'
 
 type Movers = Readonly<{ mover?: string; seconder?: string }>
 
@@ -15,6 +16,9 @@ export async function moverCommands(
 ): Promise<Command[] | null> {
   const names = { ...(mover !== undefined && { mover }), ...(seconder !== undefined && { seconder }) }
   if (item.voted || Object.keys(names).length === 0) return []
-  const merged = await reconcile(seen, names, item)
+  const merged = await reconcile(seen, names, item, {
+    mover: [t('mover'), item.mover],
+    seconder: [t('seconder'), item.seconder],
+  })
   return merged && [{ type: 'item', item: item.id, ...withBase(merged, item) }]
 }

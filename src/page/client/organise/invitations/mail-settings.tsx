@@ -7,8 +7,10 @@ import { ServerForm } from './server-form.tsx'
 import { t } from './texts.ts'
 
 /** The part of the settings that is about mail. */
-export function MailSettings(_props: SectionProps): JSX.Element {
-  const { data, fault, reload } = useLoaded('/mail')
+export function MailSettings({ onChange }: SectionProps): JSX.Element {
+  const { data, fault, reload: reloadServer } = useLoaded('/mail')
+  // Other parts of the settings go by whether mail is set up.
+  const reload = (): Promise<void> => reloadServer().then(onChange)
   const [tested, setTested] = useState<string | null>(null)
   const [removals, setRemovals] = useState(0)
   const remove = async (): Promise<void> => {

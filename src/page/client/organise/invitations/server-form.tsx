@@ -7,9 +7,9 @@ import {
   usualPorts,
 } from '../../../../association/mail/data.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
-import { reconcile } from '../../kit/reconcile.tsx'
 import { call, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
+import { saveChanges, useFields } from '../save-changes.ts'
 import { t, troubleText } from './texts.ts'
 
 type Props = {
@@ -25,25 +25,24 @@ type Props = {
 type Security = MailServerData['security']
 const securities = Object.keys(usualPorts) as Security[]
 
-/** The account is merged as one field, so that nobody's password goes to a server that another has entered. */
+/** These are saved together, so that nobody's password goes to a server that another has entered. */
+const account = ['sender', 'host', 'port', 'username', 'security', 'password']
+
 const fieldsOf = (server: MailServerData | null) => ({
-  account: {
-    sender: server?.sender ?? '',
-    host: server?.host ?? '',
-    port: String(server?.port ?? usualPorts.starttls),
-    username: server?.username ?? '',
-    security: server?.security ?? 'starttls',
-    password: '',
-  },
+  sender: server?.sender ?? '',
+  host: server?.host ?? '',
+  port: String(server?.port ?? usualPorts.starttls),
+  username: server?.username ?? '',
+  security: server?.security ?? 'starttls',
   perHour: String(server?.perHour ?? usualPerHour),
   perDay: String(server?.perDay ?? ''),
 })
 
-const readStored = async () => fieldsOf((await call('GET', '/mail')).server)
-
 export function ServerForm({ server, onSaved, onWorks, isPlain = false, beside }: Props): JSX.Element {
-  const [seen, setSeen] = useState(fieldsOf(server))
-  const [typed, setTyped] = useState({ ...seen.account, perHour: seen.perHour, perDay: seen.perDay, to: '' })
+  const form = useFields(fieldsOf(server))
+  // The server gives neither back.
+  const [own, setOwn] = useState({ password: '', to: '' })
+  const typed = { ...form.values, ...own }
   const { security } = typed
   const [trouble, setTrouble] = useState(server?.trouble ? troubleText(server.trouble, server) : null)
   const action = useAction(t)
@@ -52,27 +51,38 @@ export function ServerForm({ server, onSaved, onWorks, isPlain = false, beside }
     autocapitalize: 'off' as const,
     spellcheck: false,
     onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
-      setTyped((known) => ({ ...known, [name]: value })),
+      name in own ? setOwn((known) => ({ ...known, [name]: value })) : form.change({ [name]: value }),
   })
   const test = async (): Promise<void> => {
     setTrouble(null)
-    const { to: other, perHour: hourly, perDay: daily, ...account } = typed
-    const merged = await reconcile(seen, { account, perHour: hourly, perDay: daily }, await readStored())
-    if (!merged) return
-    const fields = { ...merged.account, perHour: merged.perHour, perDay: merged.perDay }
+    const { to: other, ...fields } = typed
     // Providers name a server as smtp.example.org:465.
     const [, host = fields.host, port = fields.port] = /^([^:]+):(\d+)$/.exec(fields.host.trim()) ?? []
-    setTyped({ ...fields, to: other, host, port })
     const password = fields.security === 'none' ? '' : fields.password || null
     const given = { ...fields, host, password, port: Number(port), perHour: Number(fields.perHour) }
     // What is no number becomes 0, which is refused.
     const perDay =
       fields.perDay.trim() === '' ? null : /^\s*\d+\s*$/.test(fields.perDay) ? Number(fields.perDay) : 0
-    await call('PUT', '/mail', { ...given, perDay })
-    setSeen(await readStored())
+    await saveChanges({
+      seen: server ? form.seen : {},
+      values: { ...given, perDay },
+      together: account,
+      describe: (theirs) => ({
+        sender: [t('server.sender'), theirs.sender],
+        host: [t('server.host'), theirs.host],
+        port: [t('server.port'), theirs.port],
+        username: [t('server.username'), theirs.username],
+        security: [t('server.security'), t('server.securityIs', { security: theirs.security })],
+        password: [t('server.password'), t('server.kept')],
+        perHour: [t('server.perHour'), theirs.perHour],
+        perDay: [t('server.perDay'), theirs.perDay],
+      }),
+      send: (changes) => call('PUT', '/mail', changes),
+    })
     const to = other || fields.sender
     const answer = await call('POST', '/mail/test', { to })
     await onSaved()
+    form.end()
     if (answer.trouble) setTrouble(troubleText(answer.trouble, given))
     else onWorks(to)
   }
@@ -109,7 +119,7 @@ export function ServerForm({ server, onSaved, onWorks, isPlain = false, beside }
               const chosen = currentTarget.value as Security
               const port =
                 Number(typed.port) === usualPorts[security] ? String(usualPorts[chosen]) : typed.port
-              setTyped({ ...typed, port, security: chosen })
+              form.change({ port, security: chosen })
             }}
           >
             {securities.map((one) => (

@@ -6,8 +6,7 @@ import { Period } from './period.tsx'
 import { Preview } from './preview.tsx'
 import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
-import { withBase } from '../../../../hub/base-stamps.ts'
+import { saveChanges } from '../save-changes.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { useOwnDrafts } from '../drafts.ts'
 
@@ -65,13 +64,18 @@ export function WordingForm({
   onDone,
 }: ListProps & { onDone: (isSaved: boolean) => void }): JSX.Element {
   const draft = useDraft(useOwnDrafts(), wordingFormName(path), list.wording, (typed) => Object.values(typed))
-  const { values: wording, seen } = draft
+  const { values: wording } = draft
   const action = useAction(t)
   const save = async (): Promise<void> => {
-    const stored = (await call('GET', path)).wording
-    const merged = await reconcile(seen, wording, stored)
-    if (!merged) return
-    await call('PUT', `${path}/wording`, withBase(merged, stored))
+    await saveChanges({
+      ...draft,
+      describe: ({ opening, closing, signature }) => ({
+        opening: [t('wording.opening'), opening],
+        closing: [t('wording.closing'), closing],
+        signature: [t('wording.signature'), signature],
+      }),
+      send: (changes) => call('PUT', `${path}/wording`, changes),
+    })
     draft.end()
     await onChange()
     onDone(true)

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { GroupData } from '../../../../association/data.ts'
 import { findGroup, groupsIn } from '../../../../association/list/groups.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
@@ -8,11 +7,11 @@ import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { isUnnamedBoard } from '../board-name.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { LostVoteBox } from '../lost-vote-box.tsx'
-import { PeopleField } from '../people-field.tsx'
+import { namesWith, PeopleField } from '../people-field.tsx'
 import { goTo } from '../section.ts'
 import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
-import { reconcile, useSeen } from '../../kit/reconcile.tsx'
+import { saveChanges, useFields } from '../save-changes.ts'
 
 export function GroupLinks(): JSX.Element {
   const { data: groups, fault } = useLoaded('/groups')
@@ -40,22 +39,27 @@ export function GroupForm({ id, onDone, onCancel = onDone }: FormProps): JSX.Ele
   const action = useAction(t)
   const people = useLoaded('/people')
   const groups = useLoaded('/groups')
-  const [touched, edit] = useState<Partial<GroupData>>({})
   const [becomesBoard, setBecomesBoard] = useState(false)
   const known = groups.data?.find((one) => one.id === id)
-  const seen = useSeen(known, touched)
+  const form = useFields({ name: known?.name ?? '', members: known?.members ?? [] })
   if (!people.data || !groups.data) return <Fault>{people.fault ?? groups.fault}</Fault>
-  const { name = '', members = [], usedBy = [], listedAs, isBoard } = { ...known, ...touched }
+  const { name, members } = form.values
+  const { usedBy = [], listedAs, isBoard } = known ?? {}
   const save = async (): Promise<void> => {
     if (groupsIn(name)[0] !== name.trim()) throw new Refused('groupName')
-    const stored = known && (await call('GET', '/groups')).find((one) => one.id === id)
-    const merged = stored ? await reconcile(seen, touched, stored) : touched
-    if (!merged) return
     // An empty board is not shown, so its name must not seem taken.
     const takesItsName = findGroup(groups.data?.filter(isUnnamedBoard) ?? [], name.trim()) !== undefined
-    const { isBoard: _, ...fields } = merged
-    const body = { ...fields, ...((becomesBoard || takesItsName) && { isBoard: true as const }) }
-    await call(known ? 'PUT' : 'POST', known ? `/groups/${id}` : '/groups', body)
+    const board = (becomesBoard || takesItsName) && { isBoard: true as const }
+    if (!known) await call('POST', '/groups', { ...form.values, ...board })
+    else
+      await saveChanges({
+        ...form,
+        describe: (theirs) => ({
+          name: [t('group.name'), theirs.name],
+          members: [t('group.members'), namesWith(theirs.members, people.data ?? [])],
+        }),
+        send: (changes) => call('PUT', `/groups/${id}`, { ...changes, ...board }),
+      })
     onDone()
   }
   const remove = (): Promise<void> => call('DELETE', `/groups/${id}`).then(() => goTo('members'))
@@ -72,7 +76,7 @@ export function GroupForm({ id, onDone, onCancel = onDone }: FormProps): JSX.Ele
     </>
   )
   const box = known && (
-    <LostVoteBox group={id} n={known.members.filter((one) => !members.includes(one)).length} />
+    <LostVoteBox group={id} n={form.seen.members.filter((one) => !members.includes(one)).length} />
   )
   return (
     <Form action={action} submit={t('save')} onSubmit={save} beside={beside} above={box}>
@@ -85,7 +89,7 @@ export function GroupForm({ id, onDone, onCancel = onDone }: FormProps): JSX.Ele
           dir="auto"
           limit={groupLimits.name}
           value={name}
-          onInput={({ currentTarget }) => edit({ ...touched, name: currentTarget.value })}
+          onInput={({ currentTarget }) => form.change({ name: currentTarget.value })}
         />
       </Field>
       {usedBy.length > 0 && <p class="caution">{t('group.usedBy', { titles: t.list(usedBy) })}</p>}
@@ -94,7 +98,7 @@ export function GroupForm({ id, onDone, onCancel = onDone }: FormProps): JSX.Ele
         label={t('group.members')}
         people={people.data}
         chosen={members}
-        onChange={(chosen) => edit({ ...touched, members: chosen })}
+        onChange={(chosen) => form.change({ members: chosen })}
       />
       {!isBoard && (
         <label class="choice">

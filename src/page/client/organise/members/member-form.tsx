@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { earliestBirth } from '../../../../association/list/read-day.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
-import type { Meaning } from '../../../../association/list/types.ts'
 import {
   describeField,
   editedFields,
@@ -12,18 +11,19 @@ import {
   mapFields,
 } from '../../../../association/list/member-fields.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
-import { isInvited, type Known } from '../../../../association/members/match.ts'
+import { isInvited, type Known, statusOf, storedStatus } from '../../../../association/members/match.ts'
 import { LimitedInput } from '../../kit/limited.tsx'
 import { addressOf, call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
 import { LostVoteBox } from '../lost-vote-box.tsx'
+import { dayOf } from '../when.ts'
 import { MemberAccount } from './member-account.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
 import { askIfAnotherPerson } from './twins.tsx'
 import { t as common } from '../texts.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
+import { saveChanges } from '../save-changes.ts'
 
 type Props = {
   /** Null for a new one. */
@@ -67,17 +67,17 @@ function fieldInput(name: FieldName, bound: Bound): JSX.Element {
   )
 }
 
+const fieldWords = (name: FieldName, value: string | null): string | null =>
+  value && ['day', 'birthday'].includes(describeField(name).kind) ? dayOf(value) : value
+
 /** Adds or changes one member. */
 export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }: Props): JSX.Element {
   const action = useAction(t)
-  const [standing, setStanding] = useState<Meaning>(
-    !member || member.entitled ? 'votes' : isInvited(member) ? 'voteless' : 'left',
-  )
+  const [standing, setStanding] = useState(member ? statusOf(member) : 'votes')
   const [typed, setTyped] = useState({
     ...mapFields(editedFields, (name) => member?.[name] ?? ''),
     weight: member?.weight ?? '1',
   })
-  const [seen] = useState(member ?? {})
   const bound = (field: keyof typeof typed): Bound => ({
     value: typed[field],
     autocomplete: 'off',
@@ -94,23 +94,30 @@ export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }
       ...mapFields(editedFields, (name) => typed[name].trim() || null),
       name: typed.name,
       weight,
-      entitled: standing === 'votes',
-      // Whom a list has only lacked stays as they were.
-      ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
     }
     const name = typed.name.trim()
     async function add(differsFrom: number[]): Promise<void> {
+      const added = { ...fields, ...storedStatus(standing), differsFrom }
       try {
-        await onDone(t('saved', { name }), (await call('POST', '/members', { ...fields, differsFrom })).id)
+        await onDone(t('saved', { name }), (await call('POST', '/members', added)).id)
       } catch (error) {
         if (!(error instanceof Refused && error.code === 'twin')) throw error
         if (await askIfAnotherPerson(error)) await add([...differsFrom, Number(error.values['id'])])
       }
     }
     if (!member) return await add([])
-    const merged = await reconcile(seen, fields, await call('GET', `/members/${member.id}`))
-    if (!merged) return
-    const { touched } = await call('PUT', `/members/${member.id}`, merged)
+    const { touched } = await saveChanges({
+      seen: { ...member, status: statusOf(member) },
+      values: { ...fields, status: standing },
+      describe: (theirs) => ({
+        ...mapFields(
+          editedFields,
+          (field) => [t(fieldLabel(field)), fieldWords(field, theirs[field])] as const,
+        ),
+        status: [t('role.status'), t(`meaning.${theirs.status}`)],
+      }),
+      send: (changes) => call('PUT', `/members/${member.id}`, changes),
+    })
     const titles = touched.flatMap(({ meeting, replaced }) => (replaced > 0 ? meeting : []))
     await onDone(
       titles.length > 0 ? t('savedReplaced', { name, titles: t.list(titles) }) : t('saved', { name }),

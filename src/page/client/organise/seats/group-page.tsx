@@ -2,12 +2,12 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData } from '../../../../association/data.ts'
 import { isDueBy, type Seat, type SeatFields, seatLimits } from '../../../../association/members/seat-data.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
 import { addressOf, call, inNewTab, Refused, useAction, useLoaded } from '../api.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { t as memberText } from '../members/texts.ts'
 import { PeopleField } from '../people-field.tsx'
 import { useRole } from '../role.ts'
+import { saveChanges } from '../save-changes.ts'
 import { dayOf } from '../when.ts'
 import { KnownOffices, MoveWarnings, OfficeField, YearField } from './fields.tsx'
 import { t } from './texts.ts'
@@ -112,11 +112,16 @@ function SeatForm({ group, seats, seat, onDone }: FormProps): JSX.Element {
   const save = async (): Promise<void> => {
     const [member] = chosen
     if (member === undefined) throw new Refused('nobody')
-    const stored = (await call('GET', path)).find((one) => one.member === member)
-    if (seat && !stored) throw new Refused('noMember')
-    const merged = await reconcile(seat ?? {}, { office, since, due }, stored ?? {})
-    if (!merged) return
-    await call('PUT', path, { seats: [{ member, ...merged }] })
+    await saveChanges({
+      seen: seat ?? {},
+      values: { office, since, due },
+      describe: (theirs) => ({
+        office: [t('office'), theirs.office],
+        since: [t('since'), theirs.since && dayOf(theirs.since)],
+        due: [t('dueField'), theirs.due],
+      }),
+      send: (changes) => call('PUT', path, { seats: [{ ...changes, member, joins: !seat }] }),
+    })
     await onDone()
   }
   const seated = new Set(seats.map(({ member }) => member))

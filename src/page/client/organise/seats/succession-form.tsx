@@ -11,6 +11,7 @@ import {
   type WinnerRow,
   wonSeats,
 } from '../../../../association/members/succession.ts'
+import { stampOf } from '../../../../hub/base-stamps.ts'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { Fault, Form } from '../controls.tsx'
 import { t as memberText } from '../members/texts.ts'
@@ -55,17 +56,20 @@ export function SuccessionForm({ elections, group, onOutdated, onSaved, onCancel
   const leaving = holders.filter(leaves).map(({ seat }) => seat.member)
   const won = wonSeats(seats, rows)
   const save = async (): Promise<void> => {
-    // Every row follows from the seats, so a person has to see them anew.
-    if (JSON.stringify(await call('GET', path)) !== JSON.stringify(seats)) {
-      await Promise.all([reload(), onOutdated()])
-      throw new Refused('seatsChanged')
-    }
     const reduced = holders.filter((one) => !leaves(one) && one.office !== one.seat.office)
-    await call('PUT', path, {
+    const changes = {
       seats: [...won, ...reduced.map(({ seat, office }) => ({ ...seat, office }))],
       leaving,
       after: { meeting: elections.meeting, winners: elections.winners.map(({ key }) => key) },
-    })
+    }
+    try {
+      await call('PUT', path, { ...changes, base: { seats: stampOf(seats) } })
+    } catch (error) {
+      if (!(error instanceof Refused && error.stored)) throw error
+      // Every row follows from the seats, so a person has to see them anew.
+      await Promise.all([reload(), onOutdated()])
+      throw new Refused('seatsChanged')
+    }
     await onSaved()
   }
   const cancel = (

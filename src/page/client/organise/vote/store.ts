@@ -1,3 +1,4 @@
+import type { GroupData, Person } from '../../../../association/data.ts'
 import { meetingStamp } from '../../../../association/meeting-stamp.ts'
 import { planStamp } from '../../../../meeting/long/plan-stamp.ts'
 import { call, reconcile, Refused, sendOnce } from '../hooks.ts'
@@ -6,6 +7,7 @@ import { askDesk } from './desk.ts'
 import { type Edited, editedOf, noticeOf, planOf } from './edited.ts'
 import { firstFault } from './faults.ts'
 import { mergeNominations } from './merge-nominations.ts'
+import { describeVote } from './their-vote.ts'
 import type { DraftHandle } from '../../kit/drafts/use-draft.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
@@ -27,13 +29,22 @@ function comparable(edited: Edited) {
 type Merged = Edited & { stamps?: Record<'meeting' | 'plan', number> }
 
 /** The vote with what others have changed since the editing began. Null if it is not to be saved. */
-export async function withOthersChanges(edited: Edited): Promise<Merged | null> {
+export async function withOthersChanges(
+  edited: Edited,
+  people: readonly Person[],
+  groups: readonly GroupData[],
+): Promise<Merged | null> {
   const { id, seen } = edited
   if (id === null || !seen) return edited
   const [meeting, desk] = [await call('GET', `/meetings/${id}`), await askDesk(id, 'desk')]
   const stored = editedOf(meeting, desk)
   const typed = comparable(edited)
-  const merged = await reconcile(comparable(seen), typed, comparable(stored))
+  const merged = await reconcile(
+    comparable(seen),
+    typed,
+    comparable(stored),
+    describeVote(stored, people, groups),
+  )
   if (!merged) return null
   const { times, voters, ...fields } = merged
   const stamps = { meeting: meetingStamp(meeting), plan: planStamp(desk) }

@@ -110,7 +110,7 @@ export function VoteForm({
     history.replaceState(history.state, '', `#vote/${id}/change`)
   }
   const save = async (): Promise<void> => {
-    const merged = await withOthersChanges(edited)
+    const merged = await withOthersChanges(edited, people, groups)
     if (!merged) return
     const id = await storeVote(merged, draft, (known) => {
       if (edited.id === null) remember(known)

@@ -1,0 +1,57 @@
+// The way in which an organiser's form changes what is stored.
+
+import { useState } from 'preact/hooks'
+import { type BaseStamps, changedFields, type FormFields, saveOf } from '../../../hub/base-stamps.ts'
+import { noChanges, withChange } from '../kit/drafts/changes.ts'
+import type { FormDraft } from '../kit/drafts/use-draft.ts'
+import { conflictText, mayReplace, type ShownField } from '../kit/reconcile.tsx'
+import { Refused } from './api.ts'
+
+type OpenForm<Fields> = Pick<FormDraft<Fields>, 'values' | 'seen'> &
+  Readonly<{
+    change: (more: Partial<Fields>) => void
+    /** Shows what is stored again, unless more was typed during the save. */
+    end: () => void
+  }>
+
+/** Like `useDraft`, for a form that the browser does not keep. It begins with `proposed` as if that were typed. */
+export function useFields<Fields extends FormFields>(
+  stored: Fields,
+  proposed: Partial<Fields> = {},
+): OpenForm<Fields> {
+  const [changes, set] = useState(() => withChange(noChanges, proposed, stored))
+  return {
+    values: { ...stored, ...changes.changed },
+    seen: { ...stored, ...changes.base },
+    change: (more) => set((before) => withChange(before, more, stored)),
+    end: () => set((now) => (now === changes ? noChanges : now)),
+  }
+}
+
+type Saving<Fields, Answer> = Readonly<{
+  seen: FormFields
+  values: Fields
+  /** Fields that make sense only together, so that two people's are never mixed. */
+  together?: readonly string[]
+  /** Puts each field of another person's version into words. */
+  describe: (theirs: Fields) => Record<keyof Fields, ShownField>
+  send: (save: Partial<Fields> & { base: BaseStamps }) => Promise<Answer>
+}>
+
+/** Sends what was changed. If somebody else has changed the same, it shows their version and asks. Throws `Refused`. */
+export async function saveChanges<Fields extends FormFields, Answer>(
+  saving: Saving<Fields, Answer>,
+  replaced: FormFields = {},
+): Promise<Answer> {
+  const { seen, values, together, describe, send } = saving
+  try {
+    return await send(saveOf(changedFields(seen, values, together), seen, replaced))
+  } catch (error) {
+    if (!(error instanceof Refused && error.stored)) throw error
+    const theirs = { ...replaced, ...error.stored }
+    const described = describe({ ...values, ...seen, ...theirs })
+    if (await mayReplace(Object.keys(error.stored).map((field: keyof Fields) => described[field])))
+      return await saveChanges(saving, theirs)
+    throw new Refused('worded', {}, conflictText('unsaved'))
+  }
+}

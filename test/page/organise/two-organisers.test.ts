@@ -1,0 +1,142 @@
+// A colleague saves while a form is open.
+
+import assert from 'node:assert/strict'
+import { after, suite, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { houseRules } from '../../support/assembly.ts'
+import { openAssociation } from '../../support/association.ts'
+import { launchChromium, noChromium } from '../../support/browser.ts'
+import { confirm } from '../../support/desk-page.ts'
+import { meetingAt, openSignedIn } from '../../support/drafts.ts'
+import { assertInSight, button } from '../../support/in-sight.ts'
+import { give } from '../../support/officers.ts'
+import { field, tick, write } from '../../support/organise-vote.ts'
+import { changeMember } from '../../support/organisers.ts'
+import { lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
+import { pressEach } from '../../support/secretary-pages.ts'
+import { until } from '../../support/until.ts'
+
+/** The labels and the words of the other version. */
+async function theirVersion(page: Page): Promise<string[][]> {
+  const fields = page.getByRole('dialog').getByRole('textbox')
+  await fields.first().waitFor()
+  return await fields.evaluateAll((all) =>
+    all.map((one) => [one.labels[0].firstChild.textContent, one.value]),
+  )
+}
+
+suite('two organisers in one form', { skip: noChromium }, async () => {
+  const club = await openAssociation({ after }, ['-rate', '0'])
+  await club.ok('PUT', '/association', { name: 'Rowers', language: 'en', zone: 'UTC', organiser: 'Olga' })
+  const [ada, nils, rosa, uma] = await club.addMembers(
+    ['Ada', 'Nils Moss', 'Rosa', 'Uma'].map((name) => ({ name })),
+  )
+  const browser = await launchChromium()
+  after(() => browser.close())
+  const open = (t, place: string): Promise<Page> => openSignedIn(t, browser, club, `/organise#${place}`)
+
+  test('a member’s status and days are shown in words, and other fields are kept', async (t) => {
+    const page = await open(t, 'members')
+    await scrollAndPress(button(page, /Nils Moss/))
+    await scrollAndPress(radio(page, 'Has left, is not invited'))
+    await field(page, 'Member since').fill('2019-05-05')
+    await changeMember(club, nils, { entitled: false, isVoteless: true, joined: '2020-03-01', town: 'Leeds' })
+    await pressEach(page, 'Save')
+    assert.deepEqual(await theirVersion(page), [
+      ['Member since', '1 March 2020'],
+      ['Status', 'Member without a vote'],
+    ])
+    await lookAt(page, 'conflict-member')
+    await confirm(page, 'Back to my form')
+    await assertInSight(page.getByText('Your changes are not saved yet.'))
+    assert.equal((await club.ok('GET', `/members/${nils}`)).isVoteless, true)
+    await pressEach(page, 'Save')
+    await confirm(page, 'Replace it')
+    await page.getByText('Nils Moss is saved').waitFor()
+    const { entitled, isVoteless, joined, town } = await club.ok('GET', `/members/${nils}`)
+    assert.deepEqual([entitled, isVoteless, joined, town], [false, false, '2019-05-05', 'Leeds'])
+  })
+
+  test('a group keeps the people whom both have added', async (t) => {
+    await club.ok('PUT', '/board', { members: [ada] })
+    const page = await open(t, 'group/1/change')
+    await tick(page, 'Who is in it?', 'Rosa')
+    await club.ok('PUT', '/groups/1/seats', { seats: [{ member: uma, office: 'Welfare officer' }] })
+    await pressEach(page, 'Save')
+    await page.getByRole('cell', { name: 'Welfare officer' }).waitFor()
+    assert.deepEqual((await club.ok('GET', '/groups'))[0].members, [ada, rosa, uma])
+
+    await pressEach(page, 'Change: Uma')
+    await write(page.getByRole('spinbutton'), '2090')
+    await club.ok('PUT', '/groups/1/seats', {
+      seats: [{ member: uma, office: 'Welfare officer', due: 2091 }],
+    })
+    await pressEach(page, 'Save')
+    assert.equal((await theirVersion(page))[0][1], '2091')
+  })
+
+  test('the settings show what a colleague has saved, and newer club rules are not removed unseen', async (t) => {
+    const storeRules = (day: string) =>
+      club.ok('PUT', `/club-rules?name=Rules.pdf&day=${day}`, Buffer.from('%PDF-'))
+    await storeRules('2010-01-01')
+    const page = await open(t, 'settings')
+    await write(page.getByRole('textbox').first(), 'Oar club')
+    await club.ok('PUT', '/postal-address', { postalAddress: '5 Weir Lane' })
+    await scrollAndPress(button(page, 'Save').first())
+    await button(page, 'Saved').waitFor()
+    assert.equal(await page.getByLabel('Postal address').inputValue(), '5 Weir Lane')
+    await storeRules('2026-03-09')
+    await pressEach(page, 'Remove')
+    await confirm(page, 'Remove')
+    assert.deepEqual(await theirVersion(page), [
+      ['Club rules', 'Club rules of 9 March 2026 (PDF) (Rules.pdf)'],
+    ])
+  })
+
+  test('a meeting’s rules keep both changes, or show the other’s', async (t) => {
+    const { id, chair } = await meetingAt(club, ada, 'pending')
+    const rules = () => club.ok('GET', `/meetings/${id}/rules`)
+    let heard = ''
+    const page = await openSignedIn(t, browser, club, `/organise#meeting/${id}/prepare`, (fresh) =>
+      fresh.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (heard += payload))),
+    )
+    await scrollAndPress(page.locator('#step-rules'))
+    const limit = page.getByRole('group', { name: 'Proxies' }).getByRole('spinbutton')
+    await write(limit, '7')
+    const ordinary = { ...houseRules.majorities.ordinary, need: [2, 3], atLeast: true }
+    const theirs = {
+      ...houseRules,
+      majorities: { ordinary },
+      mandates: { ...houseRules.mandates, perHolder: 4 },
+    }
+    await give(chair, { type: 'rules', rules: theirs })
+    await until('the page has heard of them', () => heard.includes('"perHolder":4'))
+    await pressEach(page, 'Use these rules')
+    const [[, words], ...others] = await theirVersion(page)
+    assert.match(words, /: 4$/m)
+    assert.deepEqual(others, [])
+    await lookAt(page, 'conflict-rules')
+    await confirm(page, 'Replace it')
+    await until('they are saved', async () => (await rules()).mandates.perHolder === 7)
+    assert.deepEqual((await rules()).majorities, { ordinary })
+  })
+
+  test('a pasted letter shows the words that it would replace, and leaves the others', async (t) => {
+    const { id } = await meetingAt(club, ada, 'pending')
+    const path = `/meetings/${id}/invitations`
+    const page = await open(t, `meeting/${id}/prepare`)
+    await pressEach(page, 'Add items')
+    await page
+      .getByLabel('One item per line')
+      .fill('Dear all,\n\nAgenda\n1. Welcome\n2. Fees\n3. Trip\n\nYours, Ann')
+    const theirs = { opening: 'Dear rowers,', closing: 'Dan: park at the mill.', signature: '' }
+    await club.ok('PUT', `${path}/wording`, theirs)
+    await pressEach(page, 'Add 3 items')
+    assert.deepEqual(await theirVersion(page), [['Greeting, and text before the agenda', 'Dear rowers,']])
+    await lookAt(page, 'conflict-paste')
+    await confirm(page, 'Replace it')
+    await button(page, '4 Trip').waitFor()
+    const { wording } = await club.ok('GET', path)
+    assert.deepEqual(wording, { ...theirs, opening: 'Dear all,', signature: 'Yours, Ann' })
+  })
+})

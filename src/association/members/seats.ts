@@ -66,6 +66,22 @@ async function refuseDaysAhead(tx: ISql, group: number, seats: SeatChanges['seat
     throw new Refusal(400, 'sinceAhead', 'since lies in the future: enter a seat once it has begun')
 }
 
+/** Whether one of `seats` gets an office in which somebody who has left is still stored. */
+async function takesLeaversOffice(
+  tx: ISql,
+  group: number,
+  seats: SeatChanges['seats'],
+  present: readonly number[],
+): Promise<boolean> {
+  const stored = await tx<{ member: number; office: string }[]>`
+    select member_id member, office from plenum.seat where group_id = ${group} and office is not null`
+  const left = stored.flatMap(({ member, office }) => (present.includes(member) ? [] : officesIn(office)))
+  return seats.some(({ member, office }) => {
+    const held = officesIn(stored.find((one) => one.member === member)?.office ?? '')
+    return officesIn(office).some((one) => includesOffice(left, one) && !includesOffice(held, one))
+  })
+}
+
 /** A seat without `electedIn` keeps the election that it has. */
 export type SeatChanges = Readonly<{
   seats: readonly (SeatFields & { member: number; electedIn?: number | null })[]
@@ -90,7 +106,8 @@ export async function storeSeats(
     select not ${seated}::int[] <@ ids or ${leaving}::int[] && ids moves
     from (select array(select member_id from plenum.group_member where group_id = ${group}) ids) stored`
   const members = [...present, ...seated].filter((id) => !leaving.includes(id))
-  if (moves) await replaceMembers(tx, group, members, organiser)
+  if (moves || (await takesLeaversOffice(tx, group, seats, present)))
+    await replaceMembers(tx, group, members, organiser)
   await tx`
     insert into plenum.seat as s (group_id, member_id, office, held_since, due_year, elected_in)
     select ${group}, member, nullif(office, ''), since, due, "electedIn"

@@ -60,7 +60,7 @@ test('bad seats are refused, and nothing is stored', async () => {
   assert.equal((await club.call('PUT', '/groups/999/seats', {})).status, 404)
 })
 
-test('a leaver comes back with their seat, until a person changes who is in the group', async () => {
+test('a leaver comes back with their seat, until a person changes who is in the group or fills their office', async () => {
   const [kai] = await club.addMembers([{ name: 'Kai' }])
   const group = await makeGroup('Wardens')
   const path = `/groups/${group}`
@@ -74,6 +74,8 @@ test('a leaver comes back with their seat, until a person changes who is in the 
   assert.equal(await returnsAfter(() => club.ok('PUT', path, { name: 'Keepers', members: [ada] })), true)
   assert.equal(await returnsAfter(() => seat(group, { member: ada, due: 2031 })), true)
   assert.deepEqual(await seatsOf(group), ['Kai Treasurer 2030', 'Ada 2031'])
+  assert.equal(await returnsAfter(() => seat(group, { member: ada, office: 'Bosun' })), true)
+  assert.equal(await returnsAfter(() => seat(group, { member: ada, office: 'Chair, treasurer' })), false)
   assert.equal(await returnsAfter(() => seat(group, { member: bo, office: 'Treasurer' })), false)
   assert.equal(await returnsAfter(() => club.ok('PUT', `${path}/seats`, { leaving: [bo] })), false)
   assert.equal(await returnsAfter(() => club.ok('PUT', path, { members: [ada, cy] })), false)

@@ -13,7 +13,7 @@ export const seatLimits = { office: 200, firstYear: 1900, lastYear: 2999 } as co
 
 /**
  * Somebody who stood in an election. `member` is null unless they are known to be one of today's members.
- * `subject` is the title without the words that Plenum puts before an office.
+ * `subject` is the title without the words that say "election of".
  */
 export type Contender = Readonly<{
   name: string

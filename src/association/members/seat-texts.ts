@@ -4,8 +4,15 @@ import { languages } from '../../texts/languages.ts'
 
 export const seatTextsIn = catalogue('seats', english)
 
-/** A title without the words that Plenum puts before a due office, in any language: "Chair" of "Election: Chair". */
+/** The usual ways of saying the same by hand. After "des" an office is in the genitive. */
+const electionOf =
+  /^(?:wahl des (.+?)e?s?|(?:election of(?: the)?|wahl der|élection d(?:u|es|e la)|elección de(?:l| la)?|val av) (.+))$/iu
+
+/** A title without the words that say "election of", in any language: "Chair" of "Election: Chair". */
 export function subjectOf(title: string): string {
   const prefixes = languages.map((language) => seatTextsIn(language)('due.election', { name: '' }))
-  return title.slice(prefixes.find((prefix) => title.startsWith(prefix))?.length).trim()
+  return title
+    .slice(prefixes.find((prefix) => title.startsWith(prefix))?.length)
+    .trim()
+    .replace(electionOf, '$1$2')
 }

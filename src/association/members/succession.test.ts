@@ -53,7 +53,8 @@ test('who is ticked as leaving, and who needs an answer', () => {
   const cases: [string, object[], Election[], string, string][] = [
     ['a sole holder is replaced', [seat('Ada', 'Chair', 2027)], [['Chair', ['Bo']]], 'Ada', ''],
     ['a by-election', [seat('Ada', 'Chair', 2029)], [['Chair', ['Bo']]], 'Ada', ''],
-    ['more words', [seat('Ada', 'Chair', 2027)], [['Election of the chair', ['Bo']]], '', 'Ada'],
+    ['more words', [seat('Ada', 'Chair', 2027)], [['Election of the youth chair', ['Bo']]], '', 'Ada'],
+    ['in a sentence', [seat('Ada', 'Chair', 2027)], [['Election of the chair', ['Bo']]], 'Ada', ''],
     ['a short word', [seat('Ada', 'Secretary', 2030)], [['Bar Secretary', ['Bo']]], '', ''],
     ['the next one', [seat('Ada', 'President', 2030)], [['President Elect', ['Bo']]], '', ''],
     ['re-elected', [seat('Ada', 'Chair', 2027)], [['Chair', ['Ada']]], '', ''],
@@ -97,10 +98,13 @@ test('who is ticked as leaving, and who needs an answer', () => {
     assert.deepEqual(play(seats, held).proposal, { leave, asked }, name)
 })
 
-test('a winner is ticked only if the title names the group, or is one of its offices', () => {
+test('a winner is ticked only if the title is the group’s name, or one of its offices', () => {
   const seats = [seat('Ada', 'President, Treasurer'), seat('Cy', 'Health & Safety Officer')]
   for (const [title, isTicked] of [
     ['Election of the committee', true],
+    ['Social committee', false],
+    ['Committee for the regatta', false],
+    ['Election: Captain (Committee)', true],
     ['Election: treasurer', true],
     ['Health & Safety Officer', true],
     ['Election of an honorary president', false],
@@ -152,6 +156,9 @@ test('a title gives only an office that the group has, and a person says what be
   for (const [title, name, office, heldOffice] of [
     ['Election: Treasurer', 'Bo', 'Treasurer', 'Secretary'],
     ['secretary', 'Bo', 'Secretary', ''],
+    ['Election of the Treasurer', 'Cy', 'Treasurer', ''],
+    ['Wahl des Treasurers', 'Cy', 'Treasurer', ''],
+    ['Élection du Chair', 'Bo', 'Chair', 'Secretary'],
     ['Election of the Membership Secretary', 'Bo', '', 'Secretary'],
     ['Election of the Safeguarding Officer', 'Cy', '', 'Treasurer'],
     ['Committee', 'Ada', '', 'Chair'],

@@ -7,7 +7,6 @@ import {
   type ElectionWinner,
   includesOffice,
   isDueBy,
-  isNamedIn,
   isSameOffice,
   officesIn,
   type Seat,
@@ -41,13 +40,11 @@ export const officeIf = ({ office, heldOffice }: WinnerRow, keeps: boolean): str
   [...without(office, officesIn(heldOffice)), ...(keeps ? [heldOffice] : [])].join(', ')
 
 /** Whether an election's title says that it fills a seat of this group. That it seems to is only a reason to ask. */
-const fillsSeat = (
-  { item, title, subject }: Contender,
-  group: ElectedGroup,
-  seats: readonly Seat[],
-): boolean =>
+const fillsSeat = ({ item, subject }: Contender, group: ElectedGroup, seats: readonly Seat[]): boolean =>
   group.items.includes(item) &&
-  (isNamedIn(title, group.name) || seats.some(({ office }) => includesOffice(officesIn(office), subject)))
+  (isSameOffice(subject, group.name) ||
+    subject.endsWith(`(${group.name})`) ||
+    seats.some(({ office }) => includesOffice(officesIn(office), subject)))
 
 /** The form as it opens. `seats` are the group's present ones. */
 export function proposeRows(elections: Elections, group: ElectedGroup, seats: readonly Seat[]): WinnerRow[] {

@@ -18,6 +18,7 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
       member: ids[name],
       office,
       since: '2020-03-01',
+      due: 2090,
     })),
   })
   const seats = async (): Promise<string[]> =>
@@ -27,7 +28,7 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
   const before = await seats()
   const questions = [
     election('Election of the Membership Secretary', ['Bo', 'Dag']),
-    election('Election of the treasurer', ['Cleo', 'Dag']),
+    election('Election of the hon. treasurer', ['Cleo', 'Dag']),
   ]
   const vote = await makeLongVote(club, { chair: ids.Ada, questions })
   await vote.cast(ids.Ada, [1, 0], [1, 0])
@@ -50,6 +51,8 @@ test('the form asks whether a winner keeps their office', { skip: noChromium }, 
   await scrollAndPress(row('Bo').getByLabel('Is no longer Secretary'))
   await write(field(row('Bo'), 'Office'), 'Membership Secretary')
   await scrollAndPress(row('Cleo').getByLabel('Stays Treasurer'))
+  const years = ['Bo', 'Cleo'].map((name) => row(name).getByRole('spinbutton').inputValue())
+  assert.deepEqual(await Promise.all(years), ['', '2090'])
   await see(page, 'seats-sitting-officers-answered')
   await press(submit)
   await page.getByText(/^The board is now/).waitFor()

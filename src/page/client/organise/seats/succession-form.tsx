@@ -34,7 +34,9 @@ function withChanges(proposed: readonly WinnerRow[], changes: RowChanges): Winne
   let typedYear: number | null = null
   return proposed.map((row) => {
     const own = changes[row.winner.key]
-    const changed = { ...row, due: row.due ?? typedYear, ...own }
+    // The year of a seat goes with its office.
+    const heldYear = keepsHeld({ ...row, ...own }) ? row.due : null
+    const changed = { ...row, due: heldYear ?? typedYear, ...own }
     if (changed.joins && own?.due !== undefined) typedYear = own.due
     return changed
   })

@@ -9,7 +9,8 @@ import { lockMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { csvAnswer, streamedAnswer } from './api.ts'
-import { archiveFiles, decisionHeadings, decisionRows } from './minutes-archive.ts'
+import { archiveFiles, listHeld, decisionHeadings, decisionRows } from './minutes-archive.ts'
+import { isNavigation } from '../../edge/http/notice.ts'
 import { route } from './route.ts'
 
 const Count = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
@@ -66,12 +67,12 @@ export const decisionRoutes = [
     log: 'minutesDownloaded',
     async handle(request): Promise<Response> {
       const { c, sql, config, caller, query } = request
-      const files = archiveFiles(sql, {
-        ...query,
-        scope: caller,
-        base: await baseUrl(sql, config),
-        brand: brandOf(c),
-      })
+      const wanted = { ...query, scope: caller, base: await baseUrl(sql, config), brand: brandOf(c) }
+      const held = await listHeld(sql, wanted)
+      // A person is told, where a script gets a file without minutes.
+      if (held.length === 0 && isNavigation(c))
+        throw new Refusal(404, 'noneHeld', 'there are no such minutes')
+      const files = archiveFiles(sql, wanted, held)
       return streamedAnswer(request, 'minutes', zipOf(files), {
         'content-type': 'application/zip',
         'content-disposition': 'attachment; filename="minutes.zip"',

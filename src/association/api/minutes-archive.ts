@@ -43,14 +43,16 @@ type Wanted = Readonly<{
 type Held = Readonly<{ meeting: number; name: string; day: string; isReopened: boolean }>
 
 /** It goes by the list of decisions, which has no result that is unannounced. */
-function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> {
+export async function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> {
+  for (const unlisted of await unlistedMeetings(sql))
+    await sql.begin((tx) => listDecisions(tx, Number(unlisted['meeting_id'])))
   const isOfBody =
     body === 'any'
       ? sql`true`
       : body === 'general'
         ? isForAll(sql)
         : sql`${groupOfMeeting(sql, sql`m.id`)} = ${body}`
-  return sql<Held[]>`
+  return await sql<Held[]>`
     select m.id meeting, m.name, to_char(d.day, 'YYYY-MM-DD') "day", m.state < 2 "isReopened"
     from membership_meeting m join plenum.decision d on d.meeting_id = m.id and d.place = 0
     where ${isOfBody} and ${coversMeeting(sql, scope, sql`m.id`)}
@@ -58,11 +60,12 @@ function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Promise<Held[]> 
     order by d.decided_at, m.id`
 }
 
-export async function* archiveFiles(sql: Sql, wanted: Wanted): AsyncGenerator<ZipEntry> {
+export async function* archiveFiles(
+  sql: Sql,
+  wanted: Wanted,
+  held: readonly Held[],
+): AsyncGenerator<ZipEntry> {
   const { language, brand, base, signed } = wanted
-  for (const unlisted of await unlistedMeetings(sql))
-    await sql.begin((tx) => listDecisions(tx, Number(unlisted['meeting_id'])))
-  const held = await listHeld(sql, wanted)
   async function* decisionTable(): AsyncGenerator<string> {
     yield byteOrderMark + decisionHeadings
     for (const { meeting } of held)

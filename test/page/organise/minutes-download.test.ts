@@ -44,6 +44,8 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
   }
   const day = new Date().toISOString().slice(0, 10)
   const [one, other] = [`AGM Å Ö ${day}`, `AGM Å Ö ${day} (${second.id})`]
+  assert.ok(`Committee ${day} minutes.docx` in (await download()))
+  await pick(page.getByLabel('Meetings and votes of'), 'All members')
   const general = await download()
   assert.deepEqual(Object.keys(general), ['decisions.csv', `${one} minutes.docx`, `${other} minutes.docx`])
   assert.match(strFromU8(unzipSync(general[`${other} minutes.docx`])['word/document.xml']), /We buy a shed/)
@@ -73,4 +75,9 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
   const later = await download()
   assert.ok(`${one} (reopened) minutes.docx` in later)
   assert.match(strFromU8(later['decisions.csv']), /boat[^]*shed/)
+
+  // The meetings were planned for a later year, and opened today.
+  await pick(page.getByLabel('First year'), '2099')
+  await press(link(page, 'Download the ZIP file'))
+  await page.getByText('There are no minutes of these meetings').waitFor()
 })

@@ -9,7 +9,7 @@ type Props = { meetings: readonly MeetingSummary[]; ownGroup: number | null }
 
 /** Offers a body's minutes of some years as one file. */
 export function MinutesDownload({ meetings, ownGroup }: Props): JSX.Element | null {
-  const [chosen, choose] = useState({ body: String(ownGroup ?? 'general'), from: '', to: '' })
+  const [chosen, choose] = useState({ body: String(ownGroup ?? 'any'), from: '', to: '' })
   const [isSigned, setSigned] = useState(false)
   const held = meetings.filter(({ state, hasMinutes }) => state === 'over' && hasMinutes)
   if (held.length === 0) return null
@@ -17,7 +17,7 @@ export function MinutesDownload({ meetings, ownGroup }: Props): JSX.Element | nu
     .toReversed()
     .flatMap(({ group, body }) => (group === null ? [] : [[String(group), body ?? ''] as const]))
   const bodies = new Map(
-    ownGroup === null ? [['general', t('archive.general')], ...groups, ['any', t('archive.any')]] : groups,
+    ownGroup === null ? [['any', t('archive.any')], ['general', t('archive.general')], ...groups] : groups,
   )
   const years = [
     ...new Set(held.flatMap(({ when, until }) => [when.slice(0, 4), (until ?? when).slice(0, 4)])),
@@ -66,7 +66,7 @@ export function MinutesDownload({ meetings, ownGroup }: Props): JSX.Element | nu
           {t('archive.signed')}
         </label>
         <div class="row">
-          <a class="button" href={addressOf(`/minutes.zip?${query.toString()}`)} download="">
+          <a class="button" href={addressOf(`/minutes.zip?${query.toString()}`)}>
             {t('archive.download')}
           </a>
           <p class="hint">{t('archive.about')}</p>

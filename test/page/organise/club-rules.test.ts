@@ -36,6 +36,8 @@ test('the club rules are one dated PDF, for members and officers', { skip: noChr
     scrollAndPress(button(page, 'Replace the PDF')),
   ])
   await chooser.setFiles({ name: 'Rules.pdf', mimeType: 'application/pdf', buffer })
+  await field(page, 'Adopted or last changed on').fill('2962-03-09')
+  assert.equal(await page.locator('input[type=date]:out-of-range').count(), 1)
   await field(page, 'Adopted or last changed on').fill('2026-03-09')
   await scrollAndPress(button(page, 'Show it to members'))
   async function assertDownloads(at, picture: string): Promise<void> {

@@ -57,6 +57,13 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     assert.deepEqual([entitled, isVoteless, joined, town], [false, false, '2019-05-05', 'Leeds'])
   })
 
+  test('“Members” leads from a member’s form to the list', async (t) => {
+    const page = await open(t, 'members')
+    await scrollAndPress(button(page, /Rosa/))
+    await scrollAndPress(page.getByRole('navigation').getByRole('link', { name: 'Members' }))
+    await button(page, /Uma/).waitFor()
+  })
+
   test('a group keeps the people whom both have added', async (t) => {
     await club.ok('PUT', '/board', { members: [ada] })
     const page = await open(t, 'group/1/change')

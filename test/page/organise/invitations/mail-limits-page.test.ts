@@ -86,4 +86,18 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     )
     await see(page, 'mail-home')
   })
+
+  test('a new organiser’s link is mailed as soon as mail is set up', async (t) => {
+    await club.ok('DELETE', '/mail')
+    const page = await club.visit(t, browser, 'settings', { viewport: smallPhone })
+    await write(page.getByLabel('Your e-mail address', { exact: true }).last(), smtp.settings.sender)
+    await write(page.getByLabel('Password', { exact: true }), smtp.settings.password)
+    await write(page.getByLabel('Outgoing server'), `127.0.0.1:${smtp.settings.port}`)
+    await scrollAndPress(button(page, 'Save and send a test to me'))
+    await page.getByText('The test was sent').waitFor()
+    await write(page.getByLabel('Name of another organiser'), 'Nina')
+    await write(page.getByLabel('Their e-mail'), 'nina@example.org')
+    await scrollAndPress(button(page, 'Add'))
+    await page.getByText('The link is on its way to Nina').waitFor()
+  })
 })

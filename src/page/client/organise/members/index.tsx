@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { Member } from '../../../../association/members/match.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
@@ -27,6 +27,14 @@ export function Members({
   const [step, go] = useState<Step>({ type: 'list' })
   const isEmpty = association.members === 0
   const back = (): void => go({ type: 'list' })
+  // A link to the section that is shown does not change the address.
+  useEffect(() => {
+    function onClick({ target, defaultPrevented }: Event): void {
+      if (!defaultPrevented && (target as Element).closest('a[href="#members"]')) back()
+    }
+    addEventListener('click', onClick)
+    return () => removeEventListener('click', onClick)
+  }, [])
   const done = async (news: string): Promise<void> => {
     await onChange()
     go({ type: 'list', news })

@@ -396,6 +396,9 @@ export const associationSchema: DoorSchema = {
     primary key (attachment_id, start)
   )`,
     165: officesColumn,
+    168: `
+  select plenum.watch_table('plenum.assembly', '{meeting_id}',
+    '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -368,6 +368,8 @@ const migrations: Migrations = {
   // A ranked count in words, by language.
   159: 'alter table plenum.decision add ranked jsonb',
   164: 'alter table plenum.poll drop awaits_sleepers',
+  // The highest id of an item that has been deleted from the agenda.
+  167: 'alter table plenum.assembly add deleted_item integer not null default 0',
 }
 
 const site: ForeignTables = {

@@ -19,7 +19,10 @@ import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voti
 import { enterDrawn, enter } from '../voting/ledger.ts'
 
 /** The stored form of an assembly. */
-export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded' | 'wasFinished'> & {
+export type StoredAssembly = Pick<
+  Assembly,
+  'rules' | 'isFixed' | 'recorded' | 'wasFinished' | 'deletedItem'
+> & {
   roll: PackedRoll | null
   mandates: Mandate[]
   admins?: readonly MemberId[]
@@ -40,6 +43,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
   const mandates = stored.mandates.filter(({ isResting }) => !isResting)
   const assembly = {
     ...{ rules, isFixed, recorded, revision },
+    ...(stored.deletedItem && { deletedItem: stored.deletedItem }),
     ...(stored.wasFinished && { wasFinished: true }),
     roll: roll && rollOf(roll),
     mandates: mandatesOf(mandates),
@@ -70,6 +74,7 @@ export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
   const { rules, isFixed, recorded, roll, questions, census, told, advance } = assembly
   return {
     ...{ rules, isFixed, recorded, census, told },
+    ...(assembly.deletedItem && { deletedItem: assembly.deletedItem }),
     ...(assembly.wasFinished && { wasFinished: true }),
     roll: roll && packRoll(roll),
     mandates: storedMandates(assembly),

@@ -24,7 +24,7 @@ type Setting = { rules?: Partial<Rules>; here?: number; held?: [principal: numbe
 /** A meeting with 19 on the roll, all of one name. The first `here` are present; the second is a teller. */
 function meetingWith({ rules, here = 12, held = [] }: Setting = {}): Meeting {
   const ids = Array.from({ length: 19 }, (_, n) => n + 1)
-  const agenda = addItem([], { title: 'Which?', kind: 'motion' }, null, true)
+  const agenda = addItem([], { title: 'Which?', kind: 'motion' }, null, true, 1)
   const parsed = parseRules({ ...houseRules, secretVotes: true, ...rules })
   assert.ok(!isRejection(agenda) && !isRejection(parsed))
   const names = { principalName: 'Kim', holderName: 'Kim', source: 'self' } as const

@@ -16,7 +16,7 @@ import {
   readInvitation,
 } from '../parts/agenda/invitation/invitation.ts'
 import { pairUp } from '../parts/agenda/invitation/replace.ts'
-import { difference, itemOf, maxItems } from '../parts/agenda/items.ts'
+import { difference, itemOf, maxItems, nextItemId } from '../parts/agenda/items.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { guess, majorityOn } from '../voting/item-kinds.ts'
@@ -167,7 +167,10 @@ async function run(sql: Sql, { meeting, file, replace, preview, levels, isKnown 
       return failed(`meeting ${meeting} has been opened: its agenda is changed on its page`)
     if (!assembly) return failed(`meeting ${meeting} has no rules: "plenum rules" sets them`)
     const before: Agenda = assembly.parts?.agenda ?? []
-    const after = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
+    const firstId = nextItemId(assembly)
+    const after = replace
+      ? replaceItems(before, read.items, firstId)
+      : appendItems(before, read.items, false, firstId)
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }

@@ -43,6 +43,8 @@ export type Assembly = {
   isFixed: boolean
   /** It has been finished once, so its record is final up to there. */
   wasFinished?: boolean
+  /** The highest id of an item that has been deleted from the agenda. */
+  deletedItem?: number
   /** All mandates, keyed by principal. */
   mandates: ByHolder<Mandate>
   /** Those of them that were given to whoever chairs. */

@@ -306,6 +306,7 @@ export async function writeStays(
 /** SQL for the assembly of meeting `m` as JSON; null if it has no rules. */
 export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
   select json_build_object('rules', y.rules, 'isFixed', y.roll_fixed_at is not null, 'recorded', y.quorate,
+    'deletedItem', y.deleted_item,
     'wasFinished', m.state > 1 or y.closing is not null or exists (select from plenum.minutes where meeting_id = m.id),
     'roll', case when y.roll_fixed_at is not null then coalesce((
       select json_agg(case when r.is_voteless then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, true)

@@ -7,7 +7,7 @@ import { maxTitle } from '../parts/agenda/invitation/items.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Statement } from '../minutes/restated/statements.ts'
 import { agenda as agendaPart } from '../parts/agenda/agenda.ts'
-import { difference, lastBusinessOf } from '../parts/agenda/items.ts'
+import { difference, lastBusinessOf, nextItemId } from '../parts/agenda/items.ts'
 import { isStillOpen, keptOpenAs, type OpenReason } from '../parts/agenda/still-open.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import {
@@ -168,7 +168,11 @@ export async function planOpenItems(
   const taken = await Promise.all(
     matters.map((matter) => withMajorityUsed(tx, withMajorityOfTitle(matter, setting))),
   )
-  const added = takeUp(known, taken, { tasksTitle, before: lastBusinessOf(known)?.id ?? null })
+  const added = takeUp(known, taken, {
+    tasksTitle,
+    before: lastBusinessOf(known)?.id ?? null,
+    firstId: nextItemId(assembly ?? {}),
+  })
   const agenda = isRejection(added) ? added : inTheirPlaces(added, places)
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, difference(known, agenda))

@@ -10,6 +10,7 @@ import {
   noItem,
   type Patch,
   removeItem,
+  nextItemId,
 } from '../parts/agenda/items.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import { readAssembly } from './assembly.ts'
@@ -25,7 +26,9 @@ export async function planItems(
   place: 'first' | 'last',
   by = '',
 ): Promise<number[] | Rejection> {
-  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const assembly = await readAssembly(tx, meeting)
+  const known = assembly?.parts?.agenda ?? []
+  const firstId = nextItemId(assembly ?? {})
   const before = place === 'first' ? (known[0]?.id ?? null) : null
   const invited = await tx<{ id: number; name: string }[]>`
     select user_id id, fullname as name from membership_member join membership_membermeetingkey on member_id = user_id
@@ -36,6 +39,7 @@ export async function planItems(
     known,
     named.map((item) => ({ ...item, before })),
     false,
+    firstId,
   )
   if (isRejection(agenda)) return agenda
   await agendaStore.write(tx, meeting, {
@@ -52,15 +56,16 @@ export async function replaceElections(
   elections: readonly Pick<Patch, 'title' | 'draft'>[],
   replaced: readonly number[],
 ): Promise<Rejection | null> {
-  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const assembly = await readAssembly(tx, meeting)
+  const known = assembly?.parts?.agenda ?? []
+  const firstId = nextItemId(assembly ?? {})
   const old = known.filter(({ id, kind }) => kind === 'election' && replaced.includes(id))
   if (old.length < new Set(replaced).size) return noItem
   const next = old[0] ?? lastBusinessOf(known)
   const place = { kind: 'election', parent: next?.parent ?? null, before: next?.id ?? null } as const
   let agenda = known
-  // Adding comes first, so that no new item takes the id of one that goes.
-  for (const election of elections) {
-    const added = addItem(agenda, { ...election, ...place }, null, false)
+  for (const [at, election] of elections.entries()) {
+    const added = addItem(agenda, { ...election, ...place }, null, false, firstId + at)
     if (isRejection(added)) return added
     agenda = added
   }

@@ -244,10 +244,13 @@ test('a motion reaches chair and organisers, and its mover hears what became of 
     [1, 3, 2],
   )
   await vote.cast(cem, null, null, 0)
-  for (const command of [{ type: 'removeitem' }, { type: 'item', state: 'withdrawn' }]) {
+  for (const command of [
+    { type: 'removeitem', item: 4 },
+    { type: 'item', item: 5, state: 'withdrawn' },
+  ]) {
     await done(own, { type: 'motion', title: 'Cake' })
     await arrived()
-    await give({ ...command, item: 4 })
+    await give(command)
     assert.deepEqual(await subjects(), ['Motion not on the agenda: Cake (Ben)'])
   }
 })

@@ -128,6 +128,24 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     assert.deepEqual((await rules()).majorities, { ordinary })
   })
 
+  test('the draft of a deleted item is shown as that, and in no other item', async (t) => {
+    const { id, chair } = await meetingAt(club, ada, 'pending')
+    const page = await open(t, `meeting/${id}/prepare`)
+    await pressEach(page, '1 Roof')
+    await write(page.getByRole('textbox', { name: 'Wording of the motion' }), 'Slates.')
+    await give(chair, { type: 'removeitem', item: 1 })
+    const left = page.getByRole('textbox', { name: 'Item: deleted meanwhile' })
+    await assertInSight(left)
+    // The organiser's routes add items without the meeting's room.
+    await club.ok('POST', `/meetings/${id}/elections`, { elections: [{ title: 'Warden' }], replaces: [] })
+    await page.reload()
+    await button(page, '1 Warden').waitFor()
+    assert.equal(await left.inputValue(), 'Slates.')
+    await lookAt(page, 'conflict-deleted-item')
+    await pressEach(page, '1 Warden')
+    assert.equal(await page.getByRole('textbox', { name: 'Text', exact: true }).inputValue(), '')
+  })
+
   test('a pasted letter shows the words that it would replace, and leaves the others', async (t) => {
     const { id } = await meetingAt(club, ada, 'pending')
     const path = `/meetings/${id}/invitations`

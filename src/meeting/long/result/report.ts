@@ -2,7 +2,7 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import { holdMeetingWrites } from '../../preparation/meeting-tables.ts'
-import { addItem, difference, lastBusinessOf } from '../../parts/agenda/items.ts'
+import { addItem, difference, lastBusinessOf, nextItemId } from '../../parts/agenda/items.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import { readAssembly } from '../../store/assembly.ts'
 import { codeOf } from '../../store/states.ts'
@@ -26,10 +26,12 @@ export async function planReport(
   const coming = await tx`
     select from membership_meeting where id = ${meeting}::bigint and state = ${codeOf('pending')}
       and id not in (select meeting_id from plenum.long_vote)`
-  const before = coming.count > 0 && (await readAssembly(tx, meeting))?.parts?.agenda
+  const assembly = coming.count > 0 ? await readAssembly(tx, meeting) : null
+  const before = assembly?.parts?.agenda
   if (!before) throw refused('noComingMeeting')
   const next = lastBusinessOf(before)?.id ?? null
-  const after = accepted(addItem(before, { title, kind: 'report', before: next }, null, false))
+  const id = nextItemId(assembly)
+  const after = accepted(addItem(before, { title, kind: 'report', before: next }, null, false, id))
   await agendaStore.write(tx, meeting, difference(before, after))
-  await tx`update plenum.item set vote_id = ${vote} where meeting_id = ${meeting} and id = ${Math.max(...after.map(({ id }) => id))}`
+  await tx`update plenum.item set vote_id = ${vote} where meeting_id = ${meeting} and id = ${id}`
 }

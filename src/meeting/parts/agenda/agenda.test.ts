@@ -87,6 +87,23 @@ test('items hold items three levels deep, and a motion there can be amended', ()
   assert.deepEqual(listed(meeting), ['1 Other'])
 })
 
+test('no item gets the id of one that was deleted', () => {
+  const { meeting, ask } = agendaOf('pending')
+  const ids = (): number[] => meeting.assembly.parts.agenda.map(({ id }) => id)
+  ask(add('Roof'))
+  for (const command of [
+    add('Boat'),
+    { type: 'items', items: [{ title: 'Boat' }] },
+    { type: 'items', items: [{ title: 'Oars' }], replace: true },
+    { type: 'propose', title: 'Shed' },
+  ]) {
+    const [deleted = 0] = ids()
+    ask({ type: 'removeitem', item: deleted })
+    ask(command)
+    assert.deepEqual(ids(), [deleted + 1], command.type)
+  }
+})
+
 test('a clause has the terms of the item above it, also after those have changed', () => {
   const { meeting, ask } = agendaOf('pending')
   ask(add('Sale', { draft: { question: 'Sell?', majority: 'statutes', mode: 'secret', barred: [2] } }))

@@ -46,6 +46,7 @@ import {
   type Patch,
   proposeItem,
   removeItem,
+  nextItemId,
 } from './items.ts'
 import { annul } from './annul.ts'
 import { officersAfter } from './elected-office.ts'
@@ -104,7 +105,9 @@ function patchItem(
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
   if (id === null)
-    return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
+    return patch.title === undefined
+      ? noTitle
+      : become(before, addItem(before, patch, null, isFixed, nextItemId(assembly)))
   const after = changeItem(before, id, patch, { asked: itemAsked(before, poll, id), isFixed, keepsRivals })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
@@ -129,7 +132,8 @@ function importItems(
   if (replace && isFixed) return isOpened
   const items = withPeople(given, (member) => nameIn(meeting, member))
   if (isRejection(items)) return items
-  const after = replace ? replaceItems(before, items) : appendItems(before, items, isFixed)
+  const firstId = nextItemId(meeting.assembly)
+  const after = replace ? replaceItems(before, items, firstId) : appendItems(before, items, isFixed, firstId)
   if (isRejection(after)) return after
   return withActs(become(before, after, [], wording), newCandidacies(before, after, by.name))
 }
@@ -201,7 +205,10 @@ function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): C
   // A motion has a deadline, so it must not depend on when the chair answers the earlier ones.
   const isExempt = patch.kind === 'motion' && hasProposedLittle(before, by.id)
   if (waiting.length >= maxProposals && !isExempt) return enough
-  return become(before, proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending'))
+  return become(
+    before,
+    proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending', nextItemId(assembly)),
+  )
 }
 
 /** A member withdraws their own proposal, while it waits for the chair. */
@@ -228,7 +235,13 @@ function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rej
   const { mover = '', seconder } = moved
   return become(
     before,
-    addItem(before, { ...fields, mover, ...(seconder && { seconder }) }, null, state !== 'pending'),
+    addItem(
+      before,
+      { ...fields, mover, ...(seconder && { seconder }) },
+      null,
+      state !== 'pending',
+      nextItemId(assembly),
+    ),
   )
 }
 
@@ -390,6 +403,8 @@ export const agenda: Part<'agenda'> = {
     const count = countEndedBy(fact, meeting)
     if (count) parts.agenda = votedOn(parts.agenda, count)
     if (fact.type !== 'part' || fact.part !== 'agenda') return
+    const gone = parts.agenda.map(({ id }) => id).filter((id) => !fact.fact.order.includes(id))
+    if (gone.length > 0) assembly.deletedItem = Math.max(assembly.deletedItem ?? 0, ...gone)
     parts.agenda = changedBy(parts.agenda, fact.fact)
     assembly.revision = ++meeting.revision
   },

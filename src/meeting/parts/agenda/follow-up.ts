@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
 import type { FollowUp } from './data.ts'
-import { addItem, changeItem, itemAsked, itemNow, itemOf, noItem, underVote } from './items.ts'
+import { addItem, changeItem, itemAsked, itemNow, itemOf, noItem, underVote, nextItemId } from './items.ts'
 import { canBeReadAgain, canStayOpen, isStillOpen, keptOpenAs } from './still-open.ts'
 import type { Agenda, FollowUpCommand, Item } from './types.ts'
 
@@ -32,14 +32,15 @@ function addTask(
   before: Agenda,
   words: Pick<Item, 'title' | 'text'>,
   parent: number | null,
+  id: number,
 ): Changed | Rejection {
   const above = itemOf(before, parent)
   if (parent !== null && !above?.label) return noItem
-  const agenda = addItem(before, { ...words, parent }, null, true)
+  const agenda = addItem(before, { ...words, parent }, null, true, id)
   if (above && (above.isTask || (isRejection(agenda) && above.parent !== null)))
-    return addTask(before, words, above.parent)
+    return addTask(before, words, above.parent, id)
   if (isRejection(agenda)) return agenda
-  const added = agenda.find(({ id }) => !itemOf(before, id))
+  const added = itemOf(agenda, id)
   return added ? { agenda, item: { ...added, isTask: true, state: 'done' } } : noItem
 }
 
@@ -85,7 +86,7 @@ function itemFor({ assembly, poll }: InAssembly, command: FollowUpCommand): Chan
   const { agenda } = assembly.parts
   if (command.type === 'task') {
     const { title, text, parent = itemNow(agenda)?.id ?? null } = command
-    return addTask(agenda, { title, text }, parent)
+    return addTask(agenda, { title, text }, parent, nextItemId(assembly))
   }
   const item = itemOf(agenda, command.item)
   if (!item) return noItem

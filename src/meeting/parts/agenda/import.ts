@@ -24,9 +24,9 @@ export function appendItems(
   agenda: Agenda,
   items: readonly (Patch & NamedFields & { level?: number })[],
   isFixed: boolean,
+  firstId: number,
 ): Agenda | Rejection {
   let after = agenda
-  const firstId = Math.max(0, ...agenda.map(({ id }) => id)) + 1
   const parents = parentIndexes(items).map((index) => (index === -1 ? null : firstId + index))
   for (const [at, { level: _, candidates, ...item }] of items.entries()) {
     const added = addItem(after, { ...item, parent: parents[at] ?? null }, null, isFixed, firstId + at)
@@ -41,12 +41,15 @@ export function appendItems(
  * Makes `items` the agenda, before the opening. An item whose title is among them keeps its id and what was prepared
  * for it. Proposals that wait for the chair stay, and all other items go.
  */
-export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda | Rejection {
+export function replaceItems(
+  agenda: Agenda,
+  items: readonly Imported[],
+  firstId: number,
+): Agenda | Rejection {
   const twins = pairUp(agenda, items)
   let after: Agenda = keptItems(agenda, items)
-  // A new item must not take the id of one that goes: a command for that one may be under way.
-  let lastId = Math.max(0, ...agenda.map(({ id }) => id))
-  const ids = twins.map((twin) => twin?.id ?? ++lastId)
+  let nextId = firstId
+  const ids = twins.map((twin) => twin?.id ?? nextId++)
   const parents = parentIndexes(items).map((index) => ids[index] ?? null)
   const waiting = after.find(({ proposed, parent }) => proposed && parent === null)?.id ?? null
   for (const [at, item] of items.entries()) {
@@ -64,7 +67,7 @@ export function replaceItems(agenda: Agenda, items: readonly Imported[]): Agenda
     } as const
     const changed = twin
       ? changeItem(after, twin.id, patch, { asked: null, isFixed: false })
-      : addItem(after, { ...patch, kind, draft, parent: parents[at] ?? null }, null, false, ids[at])
+      : addItem(after, { ...patch, kind, draft, parent: parents[at] ?? null }, null, false, ids[at] as number)
     const named = withStanding(changed, ids[at], item.candidates)
     if (isRejection(named)) return named
     after = named

@@ -145,8 +145,9 @@ export function proposeItem(
   patch: Patch,
   by: MemberId,
   isFixed: boolean,
+  id: number,
 ): Agenda | Rejection {
-  const after = addItem(agenda, patch, by, isFixed)
+  const after = addItem(agenda, patch, by, isFixed, id)
   if (isRejection(after)) return after
   // Declined proposals remain, and have no label either.
   const proposed = after.filter(({ by, label }) => by !== null && label === '')
@@ -166,13 +167,22 @@ export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
     ({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title),
   )
 
+/** No item gets the id of one that was deleted: a draft, or a command that is under way, may still name that. */
+export const nextItemId = ({
+  deletedItem = 0,
+  parts,
+}: {
+  deletedItem?: number
+  parts?: { agenda?: Agenda }
+}): number => Math.max(deletedItem, ...(parts?.agenda ?? []).map(({ id }) => id)) + 1
+
 /** Adds an item to the end, or before another one. */
 export function addItem(
   agenda: Agenda,
   { before = null, state = 'planned', ...patch }: Patch,
   by: MemberId | null,
   isFixed: boolean,
-  id = agenda.reduce((max, item) => Math.max(max, item.id), 0) + 1,
+  id: number,
 ): Agenda | Rejection {
   if (agenda.length >= maxItems) return tooMany
   const item = { ...blank, ...patch, state, id, by, proposed: by !== null }

@@ -3,7 +3,8 @@ import { addItem } from './items.ts'
 import { isStillOpen } from './still-open.ts'
 import { firstReadingOf, goesWithMotion, nameOutside, takeUp } from './take-up.ts'
 
-const agendaOf = (items) => items.reduce((agenda, one) => addItem(agenda, one, null, false), [])
+const agendaOf = (items) =>
+  items.reduce((agenda, one) => addItem(agenda, one, null, false, agenda.length + 1), [])
 const pond = (more?) => ({
   kind: 'motion',
   title: 'Pond',
@@ -29,7 +30,10 @@ function nextAgenda(...items) {
   const matters = agenda
     .filter((item) => isStillOpen(item, agenda) && !goesWithMotion(item, agenda))
     .map((item) => ({ matter: 'm', meetingTitle: 'May', item, agenda, name: nameOutside(agenda, item) }))
-  return takeUp(agendaOf([{ title: 'End' }]), matters, { tasksTitle: 'Tasks', before: 1 }).slice(0, -1)
+  return takeUp(agendaOf([{ title: 'End' }]), matters, { tasksTitle: 'Tasks', before: 1, firstId: 2 }).slice(
+    0,
+    -1,
+  )
 }
 const copies = (...items) => items.map(like)
 

@@ -71,7 +71,7 @@ test('whatever happens, exactly what was left open is open on the next agenda, a
       meetingTitle: 'May',
     }))
     assert.deepEqual(
-      titlesOf(takeUp([], matters, { tasksTitle: 'Tasks', before: null }) as Agenda),
+      titlesOf(takeUp([], matters, { tasksTitle: 'Tasks', before: null, firstId: 1 }) as Agenda),
       open,
       `assembly ${n}`,
     )

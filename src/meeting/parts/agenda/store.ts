@@ -70,6 +70,7 @@ export const agendaStore: PartStore<'agenda'> = {
       const { count } =
         await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
       await tx`select plenum.require_rows('plenum.item', ${count}, ${gone.length})`
+      await tx`update plenum.assembly set deleted_item = greatest(deleted_item, ${Math.max(...gone)}) where meeting_id = ${meeting}`
       await tx`delete from plenum.item_act where meeting_id = ${meeting} and item_id = any(${gone}::int[])`
     }
     await writeItemActs(tx, meeting, acts)

@@ -1,15 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { addItem } from './items.ts'
+import { addItem, nextItemId } from './items.ts'
 import { isStillOpen } from './still-open.ts'
 import { firstReadingOf, nameOutside, takeUp } from './take-up.ts'
 
-const agendaOf = (...items) => items.reduce((agenda, item) => addItem(agenda, item, null, false), [])
+const agendaOf = (...items) =>
+  items.reduce((agenda, item) => addItem(agenda, item, null, false, agenda.length + 1), [])
 const hut = { title: 'Hut', followUp: { status: 'open' } }
 const rival = (title, more) => ({ title, kind: 'motion', parent: 1, relation: 'rival', ...more })
 const put = (verdict) => ({ voted: true, decidedBy: 1, outcome: { verdict, names: [] } })
 const nextAgenda = (agenda) =>
   takeUp([], [{ matter: '1.1', meetingTitle: 'May', item: agenda[0], agenda }], {
+    firstId: 1,
     tasksTitle: 'Tasks',
     before: null,
   })
@@ -61,7 +63,11 @@ test('a postponed heading of tasks stands on the next agenda once, and counts as
   const matters = agenda.map((item) => ({ matter: `1.${item.id}`, meetingTitle: 'May', item, agenda }))
   for (const known of [[], agendaOf({ title: 'Tasks' })])
     for (const offered of [matters, matters.toReversed()]) {
-      const next = takeUp(known, offered, { tasksTitle: 'Tasks', before: null })
+      const next = takeUp(known, offered, {
+        tasksTitle: 'Tasks',
+        before: null,
+        firstId: nextItemId({ parts: { agenda: known } }),
+      })
       assert.deepEqual(
         next.map(({ title, parent, origin }) => [title, parent, origin?.matter]),
         [

@@ -181,10 +181,9 @@ const isBareHeading = ({ parent, kind, text, isTask }: Item): boolean =>
 export function takeUp(
   known: Agenda,
   matters: readonly LeftOpen[],
-  { tasksTitle, before }: Readonly<{ tasksTitle: string; before: number | null }>,
+  { tasksTitle, before, firstId }: Readonly<{ tasksTitle: string; before: number | null; firstId: number }>,
 ): Agenda | Rejection {
   const added: (Partial<Item> & Pick<Item, 'id'>)[] = []
-  const firstId = Math.max(0, ...known.map(({ id }) => id)) + 1
   function add(fields: Partial<Item>): number {
     const id = firstId + added.length
     added.push({ ...fields, id })

@@ -61,9 +61,7 @@ export function ClubRules(): JSX.Element | null {
               title={t('remove.title', { name: rules.name })}
               yes={t('remove')}
               onYes={() =>
-                replaceRules(rules, null, (base) => call('DELETE', `/club-rules?base=${base}`)).finally(
-                  reload,
-                )
+                replaceRules(rules, null, (base) => call('DELETE', `/club-rules?base=${base}`)).then(reload)
               }
             >
               <p>{t('clubRules.removing')}</p>

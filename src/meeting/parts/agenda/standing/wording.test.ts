@@ -165,7 +165,7 @@ for (const [title, items, open, expected] of [
       matter: `1.${id}`,
       meetingTitle: 'May',
     }))
-    const taken = takeUp([], matters, { tasksTitle: 'Tasks', before: null })
+    const taken = takeUp([], matters, { tasksTitle: 'Tasks', before: null, firstId: 1 })
     assert.deepEqual(
       taken.map(({ kind, relation, text }) => `${relation ?? kind}: ${text}`),
       expected,

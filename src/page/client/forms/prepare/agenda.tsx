@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
@@ -44,10 +44,6 @@ export function useAgenda(state: State): Agenda {
     last.current = open
   }, [open])
   const item = state.agenda.find(({ id }) => id === open)
-  // A later item may get the id of one that was deleted.
-  useEffect(() => {
-    if (typeof open === 'number' && !item) setOpen(null)
-  }, [open, item])
   const props = { state, onClose: () => setOpen(null) }
   const withClauses = state.agenda
     .filter((one) => isPending && clausesOf(state.agenda, one).length > 0)

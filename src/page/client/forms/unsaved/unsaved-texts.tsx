@@ -30,6 +30,8 @@ export function UnsavedTexts({
     ? readForms(drafts, list).filter(({ kind }) => isOfPreparation(kind))
     : readUnsavedTexts(drafts, agenda)
   const isShown = texts.length > 0
+  const isDeleted = ({ item }: UnsavedText): boolean =>
+    canStillSave === true && item !== null && !(item in headings)
   useLayoutEffect(() => {
     if (isShown && !canStillSave) scrollTo(0, 0)
   }, [isShown])
@@ -38,13 +40,13 @@ export function UnsavedTexts({
     <section class={canStillSave ? 'unsaved inset' : 'unsaved'} aria-labelledby={id}>
       <div role="alert">
         <h2 id={id}>{t('title')}</h2>
-        <p>{t(canStillSave ? 'aboutLeft' : 'about')}</p>
+        <p>{canStillSave ? t(texts.every(isDeleted) ? 'aboutDeleted' : 'aboutLeft') : t('about')}</p>
       </div>
       {texts.map((unsaved) => (
         <CopyableText
           key={`${unsaved.form} ${unsaved.item}`}
           unsaved={unsaved}
-          heading={unsaved.item === null ? undefined : headings[unsaved.item]}
+          heading={isDeleted(unsaved) ? t('deleted') : headings[unsaved.item ?? 0]}
         />
       ))}
     </section>

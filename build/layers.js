@@ -43,6 +43,7 @@ export const layers = {
     ['provider-flags.ts', 'webhook-flags.ts'],
   ],
   'edge/': [
+    ['handles'],
     ['metrics', 'sockets', 'tokens'],
     ['http'],
     ['branding'],

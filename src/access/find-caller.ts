@@ -40,7 +40,7 @@ export const chairsWithDesk = (sql: ISql): Fragment => sql`(
 
 /** SQL for a table of the organisers who are signed in, with a row for each session. */
 const sessions = (sql: ISql): Fragment => sql`(
-  select o.id, o.name, o.email, o.role, o.group_id, s.hash session
+  select o.id, o.name, o.email, o.role, o.group_id, s.hash session, s.expires_at
   from ${unexpired(sql, 'organiser_session')} s join plenum.organiser o on o.id = s.organiser_id)`
 
 /** SQL for a table of the passes that count. One ends with its session, and when its meeting leaves its organiser's group. */
@@ -193,6 +193,29 @@ export async function findMeetingCaller(
 
 /** A pass to a desk begins with this, so that other unknown keys cost a websocket no second query. */
 export const deskPrefix = 'desk-'
+
+/** Any other pass to a meeting begins with this. */
+export const passPrefix = 'pass-'
+
+/** A pass has the length of a key. */
+export const asPass = (prefix: string, secret: string): string => (prefix + secret).slice(0, 54)
+
+export const isPass = (key: string): boolean => key.startsWith(deskPrefix) || key.startsWith(passPrefix)
+
+/** A pass to a member's page can still sign out for this long after it has expired. */
+export const signOutHours = 23
+
+/** How long a pass, or the link to a member's page, has left. It is 0 for one that is unknown. */
+export async function findSecondsLeft(sql: ISql, secret: string): Promise<number> {
+  const [found] = await sql<{ seconds: number }[]>`
+    select floor(extract(epoch from expires_at - now()))::int seconds from (
+      select hash, expires_at from ${passes(sql)} p
+      union all select hash, expires_at from plenum.minutes_pass
+      union all select hash, expires_at from plenum.list_link
+      union all select hash, expires_at + make_interval(hours => ${signOutHours}) from plenum.home_pass) ends
+    where hash = ${hashOf(secret)}`
+  return Math.max(found?.seconds ?? 0, 0)
+}
 
 /** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. Only a clerk's, which `may_act`, outlasts the opening. */
 export const deskPasses = (sql: ISql): Fragment => sql`(

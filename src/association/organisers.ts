@@ -1,14 +1,13 @@
-import { randomBytes } from 'node:crypto'
+import { createHmac, randomBytes } from 'node:crypto'
 import { revokeTokensOf } from './tokens/store.ts'
 import type { ISql } from 'postgres'
 import { lockRoll } from '../secretariat/keys/roll-lock.ts'
 import type { Memo } from '../secretariat/memos.ts'
-import { newKey } from '../secretariat/site-tables.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import type { OrganiserData } from './data.ts'
 import { noGroup, Refusal } from './refusal.ts'
 import type { Organiser } from '../access/caller.ts'
-import { findLinkedOrganiser, unexpired } from '../access/find-caller.ts'
+import { asPass, findLinkedOrganiser, passPrefix, unexpired } from '../access/find-caller.ts'
 import { readProvider } from '../secretariat/provider.ts'
 
 /** The name of the organiser that `init` makes, until they give their own. */
@@ -101,17 +100,23 @@ export async function endSession(sql: ISql, secret: string): Promise<void> {
   await sql`delete from plenum.organiser_session where hash = ${hashOf(secret)}`
 }
 
+/** A session always gets the same pass for one purpose, so that its browser keeps one cookie for that. */
+export const passSecretOf = (cookie: string, purpose: string): string =>
+  createHmac('sha512', cookie).update(purpose).digest('base64url')
+
 /** Returns a secret that opens a meeting's documents like a member's key, and nothing else. One to `act` runs a vote in writing too, and one to `edit` only edits the minutes. */
 export async function givePass(
   sql: ISql,
   meeting: number,
   { session }: Organiser,
-  purpose: 'read' | 'act' | 'edit' = 'read',
+  cookie: string,
+  purpose: 'read' | 'act' | 'edit',
 ): Promise<string> {
-  const pass = newKey()
+  const pass = asPass(passPrefix, passSecretOf(cookie, `${purpose} ${meeting}`))
   await sql`
     insert into plenum.reading_pass (hash, meeting_id, session, may_act, may_edit)
-    values (${hashOf(pass)}, ${meeting}, ${session}, ${purpose === 'act'}, ${purpose === 'edit'})`
+    values (${hashOf(pass)}, ${meeting}, ${session}, ${purpose === 'act'}, ${purpose === 'edit'})
+    on conflict (hash) do nothing`
   return pass
 }
 

@@ -13,6 +13,7 @@ import type { CastJob, OpenJob } from './commands/jobs.ts'
 import { refuse } from './http/vote-route.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { copyNotice } from '../secretariat/copy-notice.ts'
+import { isBesideSite, keyHandles } from '../secretariat/handles.ts'
 import { refused } from './long/refused.ts'
 import { BallotLists } from './store/ballot-lists.ts'
 
@@ -42,6 +43,8 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
 
   routes(edge, { publicUrl, plainHttp, signer }, hub) {
     const app = new Hono()
+    const handles = keyHandles(edge.sql, publicUrl)
+    for (const path of ['/meeting/*', '/ws/meeting/*']) app.use(path, handles)
     // One guard stands before all that this door stores over HTTP, so that a new route cannot forget it.
     app.post('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const found = await isCopy(edge.sql).catch(() => null)
@@ -82,8 +85,7 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
     app.route('/', ballotRoutes({ sql, retry, lists, cast }))
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
-    const meeting = page('meeting')
-    app.on('GET', [address, `${address}/`], meeting)
+    app.on('GET', [address, `${address}/`], page('meeting'))
     app.get(`${address}/vote`, page('long-vote'))
     app.get(`${address}/teller`, page('teller'))
     const check = edge.page('check')
@@ -96,9 +98,11 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
     // router for all requests.
     app.get('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
-      if (file === 'address.json') return c.json({ plainHttp }, 200, { 'cache-control': 'no-store' })
+      if (file === 'address.json') {
+        const known = { plainHttp, isBesideSite: await isBesideSite(sql).catch(() => false) }
+        return c.json(known, 200, { 'cache-control': 'no-store' })
+      }
       if (file === 'check') return await check(c)
-      if (file === 'desk') return await meeting(c)
       if (file === 'booth') return await booth(c)
       if (file === 'chair-guide' || file === 'member-guide')
         return (await import('./documents/guide/guide.ts')).serveGuide(

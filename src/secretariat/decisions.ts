@@ -1,5 +1,6 @@
 // The list of decisions. The meeting door derives its rows from the minutes, and the association door shows them.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { asPass, passPrefix } from '../access/find-caller.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { catalogue } from '../texts/catalogue.ts'
 import english from '../texts/en/decisions.json' with { type: 'json' }
@@ -33,7 +34,7 @@ export const unlistedMeetings = (sql: ISql): PendingQuery<Row[]> =>
 
 /** Returns what stands in for a key to shared minutes, for an hour; null if they are not shared. */
 export async function giveMinutesPass(tx: ISql, meeting: number): Promise<string | null> {
-  const pass = newKey()
+  const pass = asPass(passPrefix, newKey())
   await tx`delete from plenum.minutes_pass where expires_at < now()`
   const { count } = await tx`
     insert into plenum.minutes_pass (hash, meeting_id, expires_at)

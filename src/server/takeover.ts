@@ -8,6 +8,7 @@ import { findHomeOwner, findMeetingCaller } from '../access/find-caller.ts'
 import { isCopy, isKnownReal, readTakeoverUrl } from '../db/backup/restored.ts'
 import type { Bulkhead } from '../db/contention.ts'
 import { isUnavailable } from '../db/failure.ts'
+import { keyBehind } from '../edge/handles/key-cookie.ts'
 import type { Log } from '../edge/log/log.ts'
 import { isUpgrade } from '../edge/sockets/websocket.ts'
 import { confirmReal } from './restored.ts'
@@ -31,8 +32,8 @@ function wasSentTo(c: Context, { host, hostname, port, protocol }: URL, behindPr
 
 async function hasValidLink(c: Context, sql: ISql): Promise<boolean> {
   const [, meeting, key] = linkPath.exec(c.req.path) ?? []
-  if (key === undefined) return (await findHomeOwner(sql, c.req.query('list') ?? '')) !== null
-  const caller = await findMeetingCaller(sql, Number(meeting), key)
+  if (key === undefined) return (await findHomeOwner(sql, keyBehind(c, c.req.query('list') ?? ''))) !== null
+  const caller = await findMeetingCaller(sql, Number(meeting), keyBehind(c, key))
   if (!caller) return false
   // An organiser may look around before they decide.
   return (

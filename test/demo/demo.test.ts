@@ -17,6 +17,7 @@ import { LocalPostgres } from '../../src/db/local/local-postgres.ts'
 import { openPool } from '../../src/db/pool.ts'
 import { ensureMeeting } from '../../src/meeting/cli/rehearsal/association.ts'
 import { launchChromium, noChromium, phone, picture } from '../support/browser.ts'
+import { withHandle } from '../support/copied-addresses.ts'
 import { type Demo, demoScript, newDemoFolder, startDemo } from '../support/demo.ts'
 import { goOn, mainButton } from '../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
@@ -125,7 +126,7 @@ suite('the demo', { skip }, () => {
       const links = page.getByRole('link')
       await picture(page, 'demo-home')
       await links.first().click()
-      assert.equal(page.url(), first)
+      assert.equal(page.url(), withHandle(first))
       // A remote page without TLS is not a secure context, and has fewer APIs.
       assert.equal(await page.evaluate('isSecureContext'), false)
       await page.locator('.desk-page').waitFor()

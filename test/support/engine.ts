@@ -14,6 +14,9 @@ export type Engine = {
   close: () => Promise<void>
 }
 
+/** What it takes to open a page, read it and press on it. */
+export type Window = Pick<Engine, 'goto' | 'evaluate' | 'clickAt'>
+
 /** A click as WebDriver describes it, in its classic form and in BiDi. */
 export const clicking = (x: number, y: number): object[] => [
   {
@@ -48,7 +51,7 @@ const noteMiss = `(text) => {
 }`
 
 /** Waits until an expression is truthy in the page, which may be loading meanwhile. A failure says what the page shows. */
-async function waitFor(engine: Engine, what: string, expression: string): Promise<string> {
+async function waitFor(engine: Window, what: string, expression: string): Promise<string> {
   let value: unknown
   try {
     await until(
@@ -63,7 +66,7 @@ async function waitFor(engine: Engine, what: string, expression: string): Promis
 }
 
 /** Clicks a control once, where it is, without scrolling. */
-export async function press(engine: Engine, text: string): Promise<void> {
+export async function press(engine: Window, text: string): Promise<void> {
   const middle = await waitFor(engine, `"${text}" is in sight`, `(${middleOf})(${JSON.stringify(text)})`)
   const [x = 0, y = 0] = middle.split(',').map(Number)
   await engine.evaluate(`(${noteMiss})(${JSON.stringify(text)})`)
@@ -73,6 +76,6 @@ export async function press(engine: Engine, text: string): Promise<void> {
     throw new Error(`"${text}" moved or was covered under the press`)
 }
 
-export async function shows(engine: Engine, text: string): Promise<void> {
+export async function shows(engine: Window, text: string): Promise<void> {
   await waitFor(engine, `"${text}" is shown`, `document.body.innerText.includes(${JSON.stringify(text)})`)
 }

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import type { Locator, Page } from 'playwright-core'
 import type { Association } from './association.ts'
 import { picture } from './browser.ts'
-import { fetch } from './fetch.ts'
 import { button, laptop, press, settled, smallPhone } from './in-sight.ts'
 import { LongVote } from './long-vote.ts'
 import { lookAt, pressInMore, scrollAndPress } from './preparing.ts'
@@ -118,7 +117,7 @@ export async function assertMinutes(page: Page, label: string, ...texts: (string
   const minutes = await followLink(link(page, label))
   await openFullVersion(minutes)
   for (const text of texts) await minutes.getByText(text).first().waitFor()
-  const file = await (await fetch(`${minutes.url()}.json`)).json()
+  const file = await (await minutes.request.get(`${minutes.url()}.json`)).json()
   assert.equal((await verifyBoth(file)).status, 0)
   await followLink(minutes.getByRole('banner').getByRole('link'))
 }

@@ -205,13 +205,13 @@ export const meetingRoutes = [
     summary: 'Gives the address below which the organiser runs a written vote, or prepares a meeting.',
     allows: everyRole,
     unlogged: 'What is done with the pass is logged.',
-    repeatable: 'A further pass opens nothing more.',
+    repeatable: 'A session always gets the same pass.',
     query: v.object({ to: v.optional(v.picklist(['prepare'])) }),
-    async handle({ transaction, caller, params: { meeting }, query }) {
+    async handle({ c, transaction, caller, params: { meeting }, query }) {
       const pass = await transaction(async (tx) => {
-        if (query.to === 'prepare') return await giveDeskPass(tx, meeting, caller)
+        if (query.to === 'prepare') return await giveDeskPass(tx, meeting, caller, sessionSecret(c))
         await lockMeeting(tx, meeting)
-        return await givePass(tx, meeting, caller, 'act')
+        return await givePass(tx, meeting, caller, sessionSecret(c), 'act')
       })
       return { path: `/meeting/${meeting}/${pass}` }
     },
@@ -233,11 +233,11 @@ export const meetingRoutes = [
       query: { to, chair = null },
     }): Promise<Response> {
       const key = await transaction(async (tx) => {
-        if (to === 'prepare') return await giveDeskPass(tx, meeting, caller)
+        if (to === 'prepare') return await giveDeskPass(tx, meeting, caller, sessionSecret(c))
         if (to === 'run') return await giveClerksPass(tx, meeting, caller, sessionSecret(c))
         if (to === 'desk') return await showChairsKey(tx, meeting, chair, caller.name)
         await lockMeeting(tx, meeting)
-        return await givePass(tx, meeting, caller, to === 'minutes.write' ? 'edit' : 'read')
+        return await givePass(tx, meeting, caller, sessionSecret(c), to === 'minutes.write' ? 'edit' : 'read')
       })
       const page = to === 'minutes' ? minutesPage(c) : to
       return c.redirect(

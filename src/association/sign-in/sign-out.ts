@@ -1,5 +1,6 @@
 // A pass opens its page for an hour, but can sign out for a day: a meeting or a ballot may take longer than the hour.
 import type { ISql } from 'postgres'
+import { signOutHours } from '../../access/find-caller.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
 import { lockRoll } from '../roll.ts'
 import { readOtherEntries, renewFetchedKeys } from './bindings.ts'
@@ -22,5 +23,5 @@ export async function signOut(tx: ISql, pass: string): Promise<boolean> {
 }
 
 export async function forgetOldPasses(sql: ISql): Promise<void> {
-  await sql`delete from plenum.home_pass where expires_at < now() - interval '23 hours'`
+  await sql`delete from plenum.home_pass where expires_at < now() - make_interval(hours => ${signOutHours})`
 }

@@ -35,7 +35,7 @@ export function homePage(
       if (count !== null) unreadable(error instanceof Error ? error.message : String(error), count)
     }
     const page = c.get('frontPage') as FrontPage | undefined
-    return page?.(list) ?? respondWithNotice(c, 200, description, 'Plenum', {}, list)
+    return page?.(list) ?? respondWithNotice(c, 200, description, 'Plenum', {}, () => list)
   }
 }
 

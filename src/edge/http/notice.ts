@@ -19,7 +19,7 @@ type Status = 403 | 404 | 421 | 426 | 429 | 500 | 503
 const textsIn = catalogue('notices', english)
 
 export const noticeOf =
-  (name: Status | 'home' | 'copy'): InLanguages =>
+  (name: Status | 'home' | 'copy' | 'ownLink'): InLanguages =>
   (language) => [textsIn(language)(`${name}.title`), textsIn(language)(`${name}.text`)]
 
 /** Answers a refused request: with a page in the client's language if it accepts HTML, otherwise with `text`. */
@@ -35,6 +35,10 @@ export function refuseRequest(
 /** Whether a browser is going to show the answer in its window. */
 export const isNavigation = (c: Context): boolean =>
   c.req.method === 'GET' && (c.req.header('accept') ?? '').includes('text/html')
+
+/** Every browser names this type when it follows a link or sends a form. Programs do not. */
+export const isBrowser = (c: Context): boolean =>
+  (c.req.header('accept') ?? '').includes('application/xhtml+xml')
 
 /** Puts a notice in place of a refusal in JSON, if a person has come to an address for programs. */
 export function spareFromJson(c: Context): void {
@@ -57,7 +61,7 @@ export function respondWithNotice(
   told: InLanguages,
   text: string,
   headers: Readonly<Record<string, string>>,
-  more: Markup | null = null,
+  more: (language: Language) => Markup | null = () => null,
 ): Response {
   const vary = { vary: 'accept, accept-language' }
   if (!isNavigation(c)) return c.text(`${text}\n`, status, { ...headers, ...vary })
@@ -65,7 +69,7 @@ export function respondWithNotice(
   const brand = brandOf(c)
   const [title, words] = told(language)
   const style = look + brandingStyle(brand)
-  const body = markup`${noticeHeader(brand)}<main>\n${saying(title, words)}${more}</main>\n`
+  const body = markup`${noticeHeader(brand)}<main>\n${saying(title, words)}${more(language)}</main>\n`
   return c.body(beginning(language, title, style) + body.text + ending, status, {
     ...headers,
     ...documentHeaders(inlinePolicy(style)),

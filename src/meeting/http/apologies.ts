@@ -1,4 +1,5 @@
 import { keyHolders, deskUsers } from '../../access/caller.ts'
+import { keyOf } from '../../edge/handles/key-cookie.ts'
 import { recordReading } from '../../secretariat/activity/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
 import { transactInTurn } from '../long/turns.ts'
@@ -28,12 +29,11 @@ export const apologyRoutes = [
     async handle({ c, sql, retrier, caller: { meeting, id: member } }, body): Promise<Response> {
       const isSent = readIsSent(new URLSearchParams(body.toString()))
       if (isSent === null) return c.text('"sent" takes yes or no\n', 422, readerHeaders)
-      const key = c.req.param('key') ?? ''
       await transactInTurn({ sql, retry: retrier() }, meeting, async (tx) => {
-        if (await storeApology(tx, meeting, { member, isSent })) await noteUse(tx, meeting, key)
+        if (await storeApology(tx, meeting, { member, isSent })) await noteUse(tx, meeting, keyOf(c))
       })
       // That page shows what is stored, or that the meeting is over.
-      const location = `../../../join/${meeting}/${key}#apologies`
+      const location = `../../../join/${meeting}/${c.req.param('key')}#apologies`
       return c.body(null, 303, { ...readerHeaders, location })
     },
   }),

@@ -43,10 +43,11 @@ const renderChoice = threadedOnMinutes('renderChoice', (request) =>
 type WriterName = 'page' | 'docx' | 'data'
 
 const writers: Readonly<Record<WriterName, Write>> = {
-  page: ({ head, minutes, asked, words, brand }, excerpt, t) =>
+  page: ({ head, minutes, asked, words, brand, isKeyShown }, excerpt, t) =>
     extractPage(head, extractOf(minutes, excerpt, t).printed, {
       words,
       brand,
+      isKeyShown,
       query: `?${asked.toString()}`,
     }),
   async docx({ minutes, brand }, excerpt, t) {

@@ -3,6 +3,7 @@
 import type { Sql } from 'postgres'
 import type { MeetingCaller } from '../../access/caller.ts'
 import { type Brand, brandOf } from '../../edge/branding/brand.ts'
+import { showsKey } from '../../edge/handles/key-cookie.ts'
 import { pieceBytes } from '../../edge/http/body.ts'
 import { type Deflated, inflatePieces } from '../../edge/threads/shared-bytes.ts'
 import { chooseWords, type Words } from '../documents/record/words.ts'
@@ -18,9 +19,12 @@ type CallerType = MeetingCaller['type']
 /** What a thread knows of a request, with the minutes that it is about. */
 export type MinutesRequest<Type extends CallerType = CallerType> = Opened &
   Pick<KeyRequest<Type>, 'sql' | 'read' | 'signer' | 'publicUrl' | 'caller'> &
-  Readonly<{ shelf: Shelf; words: Words; brand: Brand | null; asked: URLSearchParams }>
+  Readonly<{ shelf: Shelf; words: Words; brand: Brand | null; asked: URLSearchParams; isKeyShown: boolean }>
 
-type PlainRequest<Type extends CallerType> = Pick<MinutesRequest<Type>, 'publicUrl' | 'caller' | 'brand'> &
+type PlainRequest<Type extends CallerType> = Pick<
+  MinutesRequest<Type>,
+  'publicUrl' | 'caller' | 'brand' | 'isKeyShown'
+> &
   Readonly<{ languages: string; search: string }>
 
 const shelf = new Shelf()
@@ -43,7 +47,8 @@ export function threadedOnMinutes<Args extends unknown[], Result, Type extends C
     // Minutes that are being written are waited for, and not written twice.
     await finishing(meeting, () => Promise.resolve())
     const languages = c.req.header('accept-language') ?? ''
-    const plain = { publicUrl, caller, brand: brandOf(c), languages, search: new URL(c.req.url).search }
+    const { search } = new URL(c.req.url)
+    const plain = { publicUrl, caller, brand: brandOf(c), languages, search, isKeyShown: showsKey(c) }
     return await job({ sql, retry: read, signer }, meeting, plain, ...args)
   }
 }

@@ -53,6 +53,7 @@ const page: Write = async ({
   isOnlyFull,
   words,
   brand,
+  isKeyShown,
 }) => {
   const isSigned = minutes.hash !== null && minutes.wrong.length === 0
   const mayAdd = isSigned && isOneOf(caller, minutesWriters)
@@ -78,6 +79,7 @@ const page: Write = async ({
     sending,
     brand,
     backAddress,
+    isKeyShown,
     query,
   ])
   const bytes = shelf.written(minutes, form, () =>
@@ -88,6 +90,7 @@ const page: Write = async ({
       editAddress,
       sending,
       backAddress,
+      isKeyShown,
       printing,
       isOnlyFull,
       isCrowded: hasCrowd(printedFacts(minutes)) && !isForFrenchCoOwners(minutes.facts),
@@ -201,16 +204,20 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: WriterName }):
 const renderAttached = threadedOnMinutes(
   'renderAttached',
   (request, item: number, changes: string[]): Rendered | null => {
-    const { head, minutes, asked, shelf, words, brand } = request
+    const { head, minutes, asked, shelf, words, brand, isKeyShown } = request
     if (!minutes.hash) return null
     const isShort = asked.get('form') === 'short' && !minutes.wasApprovedInFull
     const fullAddress = isShort ? `minutes.attached?item=${item}` : null
-    const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes])
+    const form = JSON.stringify(['attached', words.language, brand, fullAddress, changes, isKeyShown])
     const bytes = shelf.written(minutes, form, () => {
       const printed = printedMinutes(minutes, minutesTexts(words.language), { isShort })
       const [lead, ...details] = changes
       const blocks = [...cautions(lead ? [{ lead, detail: details.join(' ') }] : []), ...printed.blocks]
-      return attachedPage(head, { ...printed, blocks }, { words, brand, facts: minutes.facts, fullAddress })
+      return attachedPage(
+        head,
+        { ...printed, blocks },
+        { words, brand, facts: minutes.facts, fullAddress, isKeyShown },
+      )
     })
     return { head, pieces: [bytes] }
   },

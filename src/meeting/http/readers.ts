@@ -6,6 +6,7 @@ import { findMeetingCaller } from '../../access/find-caller.ts'
 import type { Retry } from '../../db/contention.ts'
 import { isRefused, isUnavailable } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
+import { keyOf } from '../../edge/handles/key-cookie.ts'
 import type { AuthThrottle } from '../../edge/http/auth-throttle.ts'
 import { privateHeaders } from '../../edge/html/document.ts'
 import { refuseRequest } from '../../edge/http/notice.ts'
@@ -60,7 +61,7 @@ const meetingOf = (c: Context): number => toId(c.req.param('meeting') ?? '')
 class Revoked extends Error {}
 
 const findCaller = (sql: ISql, c: Context): Promise<MeetingCaller | null> =>
-  findMeetingCaller(sql, meetingOf(c), c.req.param('key') ?? '')
+  findMeetingCaller(sql, meetingOf(c), keyOf(c))
 
 /** Call this within `admit`, which answers as for an unknown key if the caller would no longer be let in. */
 export async function confirmCaller(

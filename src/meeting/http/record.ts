@@ -1,7 +1,8 @@
+import { showsKey } from '../../edge/handles/key-cookie.ts'
 import { isOneOf, keyHolders, minutesReaders } from '../../access/caller.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
 import { recordData } from '../documents/record/data.ts'
-import { recordPage } from '../documents/record/page.ts'
+import { recordPage, type RecordReader } from '../documents/record/page.ts'
 import { lineTable, pollTable } from '../documents/record/table.ts'
 import type { Words } from '../documents/record/words.ts'
 import { inOwnZone } from '../documents/record/zone.ts'
@@ -18,19 +19,19 @@ type Write = (
   record: MeetingRecord,
   words: Words,
   brand: Brand | null,
-  mayAttend: boolean,
+  reader: RecordReader,
 ) => AsyncGenerator<string>
 
 const recordRoute = ({ write, ...form }: DocumentName & { write: Write }): DocumentRoute =>
   documentRoute({
     ...form,
     allows: minutesReaders,
-    async open({ sql, read, caller }) {
+    async open({ c, sql, read, caller }) {
       const stored = await openRecord(sql, read, caller.meeting)
       // Files are for programs, and each of their times has its offset.
       const record = stored && form.file === null ? await inOwnZone(sql, read, stored) : stored
-      const mayAttend = isOneOf(caller, keyHolders)
-      return record && { head: record.head, write: (words, brand) => write(record, words, brand, mayAttend) }
+      const reader = { mayAttend: isOneOf(caller, keyHolders), isKeyShown: showsKey(c) }
+      return record && { head: record.head, write: (words, brand) => write(record, words, brand, reader) }
     },
   })
 

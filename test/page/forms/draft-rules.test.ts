@@ -90,7 +90,7 @@ suite('what a draft holds, and when it ends', { skip: noChromium }, async () => 
     const page = await open(t, `${own}/minutes.write`)
     const seen = await page.locator('[name=seen]').inputValue()
     await write(box(page, 'Place'), words)
-    await page.request.post(page.url(), { form: { seen, place: 'the orchard' } })
+    await page.request.post(`${club.origin}${own}/minutes.write`, { form: { seen, place: 'the orchard' } })
     await page.reload()
     await assertRestored(box(page, 'Place'))
     await page.evaluate('scrollTo(0, 0)')

@@ -3,7 +3,6 @@ import { after, suite, test } from 'node:test'
 import { houseRules } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../support/browser.ts'
-import { button, press } from '../../support/in-sight.ts'
 import { makeLongVote } from '../../support/long-vote.ts'
 import { finishedMinutes, give } from '../../support/officers.ts'
 import { noPdfText, sheetsOf } from '../../support/sheets.ts'
@@ -44,7 +43,8 @@ suite('a print has no key', { skip: noChromium || noPdfText }, async () => {
       `/join/${voter}`,
       `/meeting/${voter}/vote`,
     ]) {
-      const page = await open(t, path)
+      // A browser without cookies stays at the key.
+      const page = await open(t, `${path}${path.includes('?') ? '&' : '?'}probed`)
       await page.locator('h1, h2').first().waitFor()
       const paper = sheetsOf(await page.pdf({ displayHeaderFooter: true })).join(' ')
       assert.notEqual(paper, '', path)
@@ -53,24 +53,5 @@ suite('a print has no key', { skip: noChromium || noPdfText }, async () => {
       await page.close()
     }
     assert.deepEqual(printed, [])
-  })
-
-  test('a browser without margin boxes finds none in the address, which comes back', async (t) => {
-    const { id, chair, keys } = await openMeeting()
-    await finishedMinutes(club, id, chair)
-    for (const name of ['record', 'minutes?form=short']) {
-      const page = await open(t, `/meeting/${id}/${keys.get(bo)}/${name}`)
-      const address = page.url()
-      await page.evaluate(`addEventListener('beforeprint', () => (window.printedAt = location.pathname))`)
-      await page.pdf()
-      assert.deepEqual(await page.evaluate('[printedAt, location.href]'), ['/', address])
-
-      // This one reports neither the beginning of a print nor its end.
-      await page.evaluate('void (print = () => (window.printedAt = `${location.pathname} by the button`))')
-      await press(button(page, 'Print'))
-      assert.equal(await page.evaluate('printedAt'), '/ by the button')
-      await press(page.locator('h1'))
-      assert.equal(await page.evaluate('location.href'), address)
-    }
   })
 })

@@ -86,7 +86,10 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     const fetchesList = new Set<Page>()
     // A page that comes after the end asks documents.json whether there are minutes. That file has no ballots.
     for (const page of [...voters, robbed])
-      page.on('request', (request) => /(?<!\/documents)\.json$/.test(request.url()) && fetchesList.add(page))
+      page.on(
+        'request',
+        (request) => /(?<!\/documents|\/address)\.json$/.test(request.url()) && fetchesList.add(page),
+      )
     const keys = told.tellers?.map(({ key }) => key)
     await Promise.all(
       papers.map(async (write, n) => stampOf(plenum, told.id, await write(n % 3 ? 0 : 1, keys))),

@@ -5,6 +5,7 @@ import { trackerOf } from '../../../src/belenios/hashes.ts'
 import { prepareMeeting, roof } from '../../support/advance.ts'
 import { openAssociation } from '../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage } from '../../support/browser.ts'
+import { withHandle } from '../../support/copied-addresses.ts'
 import { takingAway } from '../../support/compat.ts'
 import { makeElection, tellersOf } from '../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
@@ -97,7 +98,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       phone.getByRole('radio').first(),
       first,
     )
-    assert.equal(new URL(phone.url()).pathname, `${path}/vote`)
+    assert.equal(new URL(phone.url()).pathname, `${withHandle(path)}/vote`)
     const hour = (new Date((await vote.desk()).until).getUTCHours() + 9) % 24
     const time = hour === 0 ? '23:59' : `0?${hour}:00`
     assert.match(await phone.locator('.deadline').innerText(), new RegExp(`\\b${time} GMT\\+9`))
@@ -152,7 +153,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await questionOn(phone, 'Treasurer').locator('.seats').getByText('Eva Lund').waitFor()
     await assertAccessible(phone, 'the result')
     const blt = await phone.getByRole('link', { name: 'Save the ballots' }).getAttribute('href')
-    assert.equal((await club.request('GET', blt ?? '', {})).status, 200)
+    assert.equal((await phone.request.get(club.origin + blt)).status(), 200)
     await lookAgain(other)
     await assertAtTop(other, 'result-de', other.getByText('Beschlossen'))
     assert.deepEqual(
@@ -160,7 +161,9 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       [],
     )
     await press(minutes)
-    await phone.waitForURL(({ pathname, search }) => pathname + search === `${path}/minutes?form=short`)
+    await phone.waitForURL(
+      ({ pathname, search }) => pathname + search === `${withHandle(path)}/minutes?form=short`,
+    )
   })
 
   test('a request or its answer is lost: it says stored only when it is, and replaces no later vote', async (t) => {

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { after, suite, test, type TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { launchChromium, noChromium, openPage, picture } from '../../support/browser.ts'
+import { withHandle } from '../../support/copied-addresses.ts'
 import { atDesk } from '../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../../support/meeting-fixture.ts'
@@ -159,7 +160,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     )
     texts.dispatchEvent(new Event('release'))
     await page.locator('.member').waitFor()
-    assert.equal(page.url(), address)
+    assert.equal(page.url(), withHandle(address))
   })
 
   test('where websockets are blocked it says so, and what to try', async (t) => {

@@ -84,6 +84,7 @@ suite('in an unusual browser', { skip }, async () => {
       }
       assert.deepEqual(errors, [])
       assert.ok(!page.url().includes(key))
+      if (name === 'meeting') assert.ok(page.url().includes(meeting.key(0)))
       await page.close()
     })
 

@@ -83,7 +83,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       )
       await page.getByLabel('Your own name').fill('Kim Berg')
       await look('name')
-      const [ada] = await club.addMembers(
+      await club.addMembers(
         ['Ada Müller', hostile, 'Bo Ek', 'Eva Lund', 'Jan Novák'].map((name, n) => ({
           name,
           number: `10${n}`,
@@ -112,8 +112,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await assertInSight(page.getByText('Saturday, 14 March 2099 at 19:00'), link('Prepare the meeting'))
       await look('meeting')
       await scrollAndPress(link('Open the desk'))
-      await page.waitForURL(`${club.origin}/meeting/1/desk-*`)
-      assert.ok(!page.url().includes((await club.keys(1)).get(ada)))
+      await page.waitForURL(`${club.origin}/meeting/1/handle-*`)
+      assert.match((await page.context().cookies(page.url())).map(({ value }) => value).join(), /\bdesk-/)
       await press(link('Overview'))
 
       await club.db

@@ -1,5 +1,6 @@
 import type { Context } from 'hono'
 import type { ISql } from 'postgres'
+import { keyBehind } from '../../../edge/handles/key-cookie.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { minutesPage } from '../minutes-page.ts'
 import { giveMinutesPass } from '../../../secretariat/decisions.ts'
@@ -119,9 +120,10 @@ async function readCards(sql: ISql, owner: ListOwner, p: PostTexts): Promise<Car
   return cards
 }
 
-/** Shows the home that `secret` opens, or leads on from one of its buttons and links. */
-export async function serveHome(c: Context, deps: ApiDeps, secret: string): Promise<Response> {
+/** Shows a member's home, or leads on from one of its buttons and links. `shown` is its secret, or the handle of that. */
+export async function serveHome(c: Context, deps: ApiDeps, shown: string): Promise<Response> {
   const { sql, transaction, config } = deps
+  const secret = keyBehind(c, shown)
   const [owner, settings] = [await listOwner(sql, secret), await readSettings(sql)]
   const t = textsFor(c, settings.language)
   const action = c.req.method === 'POST' ? c.req.query('to') : undefined
@@ -150,10 +152,10 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
       )
       // Otherwise reloading the page would send the form again. A program still gets the page at once.
       if (c.req.header('accept')?.includes('text/html'))
-        return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(secret)}` })
+        return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(shown)}` })
     } else if (own) {
       const redirect = await enter(c, deps, './', meeting, own.key)
-      return isSignedIn(owner) ? asVisitBySignIn(c, redirect, secret) : redirect
+      return isSignedIn(owner) ? asVisitBySignIn(c, redirect, shown) : redirect
     }
   }
   const asked = { search: c.req.query('search')?.trim() ?? '', from: numberOf(c.req.query('from')) }
@@ -166,13 +168,17 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
   const home = {
     association: settings.name,
     name: owner.name,
-    secret,
+    secret: shown,
     cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
     club: owner.isMember ? await clubMarkup(sql, `?list=${encodeURIComponent(secret)}&rules`, t) : null,
     signIns: ownSignIns(
-      { ...(await readOwnSignIns(sql, config.provider, owner.id)), secret, isSignedIn: isSignedIn(owner) },
+      {
+        ...(await readOwnSignIns(sql, config.provider, owner.id)),
+        secret: shown,
+        isSignedIn: isSignedIn(owner),
+      },
       config,
       t,
     ),

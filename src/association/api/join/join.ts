@@ -2,8 +2,10 @@ import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { keyHolders } from '../../../access/caller.ts'
 import { addRoutes } from '../../../access/route.ts'
 import { isUnavailable } from '../../../db/failure.ts'
+import { keyOf } from '../../../edge/handles/key-cookie.ts'
 import { documentHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
+import { keyHandles } from '../../../secretariat/handles.ts'
 import { type ApiDeps, idOf } from '../api.ts'
 import { readSettings } from '../../settings.ts'
 import { findCode, mayTry, readCode } from '../../invitations/codes.ts'
@@ -26,7 +28,8 @@ import { mayGiveProxy } from '../../invitations/passages.ts'
 
 async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql } = deps
-  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const [meeting, key] = [idOf(c, 'meeting'), keyOf(c)]
+  const shown = c.req.param('key') ?? ''
   const owner = await ownerOf(sql, meeting, key)
   if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
   if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
@@ -34,20 +37,21 @@ async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
   const rulesFile = c.req.query('rules') !== undefined && isMember && (await clubRulesAnswer({ ...deps, c }))
   if (rulesFile) return rulesFile
   const notice = await readNotice(sql, meeting)
-  if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, key, owner)
+  if (leadsToBallot(c, notice)) return redirectToBallot(c, meeting, shown, owner)
   const t = textsFor(c, notice.language)
   const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
   const invited = holder && {
     ...holder,
+    key: shown,
     ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
   }
   const club = isMember ? await clubMarkup(sql, '?rules', t) : null
-  return showPage(c, t, 200, linkPage(notice, { ...owner, key, club }, t, invited))
+  return showPage(c, t, 200, linkPage(notice, { ...owner, key: shown, club }, t, invited))
 }
 
 async function servePrintedForm(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql } = deps
-  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const [meeting, key] = [idOf(c, 'meeting'), keyOf(c)]
   const owner = await ownerOf(sql, meeting, key)
   const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
   if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
@@ -135,6 +139,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: (
     if (!isUnavailable(error)) throw error
     return refuseRequest(c, 503, 'the database does not answer')
   })
+  app.use('/join/*', keyHandles(deps.sql, deps.config.url))
   addRoutes(app, '', joinTable, deps, served)
   app.get('/', offerFrontPage(deps, isServed))
   return app

@@ -1,5 +1,6 @@
 // The ways in which a member's page ends: by signing out, by disconnecting its account, or by expiring.
 import type { Context } from 'hono'
+import { forgetKey } from '../../../edge/handles/handles.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { InvitationTexts } from '../../invitations/notice.ts'
@@ -21,6 +22,7 @@ export async function serveSignOut(
   // A made-up pass must not cost the lock of the list.
   const isDone =
     (await findSignedInMember(sql, secret)) !== null && (await transaction((tx) => signOut(tx, secret)))
+  forgetKey(c, config.url)
   noteSignedOut(c, config)
   // A ballot signs out by a script, and then goes to this address.
   c.header('content-location', `?list=${secret}&to=${isDone ? 'left' : 'out'}`)
@@ -35,6 +37,7 @@ export async function serveDisconnection(
 ): Promise<Response> {
   if (!(await transaction((tx) => disconnectOwnAccount(tx, member))))
     return showPage(c, t, 429, noticePage('stillConnected', t))
+  forgetKey(c, config.url)
   noteSignedOut(c, config)
   return showPage(c, t, 200, withSignIn(noticePage('disconnected', t), config, t))
 }
@@ -59,6 +62,6 @@ export async function serveEndedHome(
   const page = endedListPage(config, await lostAddress(sql, './'), t)
   return showPage(c, t, 404, {
     ...page,
-    body: markup`${page.body}${maySignOut ? signOutForm(secret, t) : null}`,
+    body: markup`${page.body}${maySignOut ? signOutForm(c.req.query('list') ?? '', t) : null}`,
   })
 }

@@ -47,7 +47,7 @@ export const answerPage = (
 
 export function askListPage(association: string, name: string, p: PostTexts): Page {
   const body = markup`<p>${p('list.ask', { name })}</p>
-<form method="post"><button class="main">${p('list.send')}</button></form>`
+<form method="post" action="list"><button class="main">${p('list.send')}</button></form>`
   return { title: p('list.title'), header: headerOf(association, p('list.title')), body }
 }
 

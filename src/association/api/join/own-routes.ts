@@ -1,6 +1,7 @@
 import type { Context, MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
 import { keyHolders } from '../../../access/caller.ts'
+import { keyOf } from '../../../edge/handles/key-cookie.ts'
 import { setFrontPage } from '../../../edge/http/home.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { isOwnForm } from '../../../edge/http/own-page.ts'
@@ -49,7 +50,7 @@ async function serveLostForm(c: Context, deps: ApiDeps): Promise<Response> {
 async function serveListForm(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql } = deps
   if (isForeign(c, deps)) return refuseForeign(c)
-  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const [meeting, key] = [idOf(c, 'meeting'), keyOf(c)]
   const owner = await ownerOf(sql, meeting, key)
   const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
   if (!holder) return await turnAway(c, deps, '../../../', meeting, key)

@@ -2,6 +2,7 @@
 import type { Context } from 'hono'
 import { deskUsers, isOneOf } from '../../../access/caller.ts'
 import { findMeetingCaller } from '../../../access/find-caller.ts'
+import { keyOf } from '../../../edge/handles/key-cookie.ts'
 import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'
 import { beginning, ending } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
@@ -37,7 +38,7 @@ function mailMarkup({ subject, paragraphs }: MailPreview, language: string, t: I
 
 async function servePreview(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql, config } = deps
-  const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key') ?? '']
+  const [meeting, key] = [idOf(c, 'meeting'), keyOf(c)]
   const caller = await findMeetingCaller(sql, meeting, key)
   if (!caller || !isOneOf(caller, deskUsers)) return await turnAway(c, deps, '../../../', meeting, key)
   const { language } = await readSettings(sql)
@@ -52,7 +53,7 @@ async function servePreview(c: Context, deps: ApiDeps): Promise<Response> {
     unreached > 0 && `${t('send.unreached', { n: unreached })} ${missed.map(({ name }) => name).join(', ')}`,
     mail && isOnlyHere(await baseUrl(sql, config)) && t('send.onlyHere'),
   ]
-  const minutes = `../../../meeting/${meeting}/${key}/minutes`
+  const minutes = `../../../meeting/${meeting}/${c.req.param('key')}/minutes`
   const body = markup`<main><h1>${title}</h1>
 ${remarks.map((text) => (text ? markup`<p>${text}</p>` : null))}${mail ? mailMarkup(mail, language, t) : null}
 <form method="post" action="${minutes}.mails">${mail ? markup`<button class="main">${t('send.yes')}</button>` : null}

@@ -2,6 +2,7 @@
 import type { Context } from 'hono'
 import { findHomeOwner } from '../../../access/find-caller.ts'
 import type { ISql } from 'postgres'
+import { keyBehind } from '../../../edge/handles/key-cookie.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { Log } from '../../events.ts'
@@ -50,13 +51,14 @@ async function refuse(
 
 async function begin(c: Context, deps: Deps): Promise<Response> {
   const { sql, config, provider } = deps
-  const { organiser, again, connect: home = '', ...others } = c.req.query()
+  const { organiser, again, connect = '', ...others } = c.req.query()
+  const home = keyBehind(c, connect)
   const isOrganiser = organiser !== undefined
   if (Object.values(others).some((value) => /^(?:https?:)?\/\//i.test(value)))
     return await refuse(c, deps, { kind: 'elsewhere', isOrganiser })
   // Another site could otherwise have its visitors connect their accounts to a member of its choice.
   const isFromHome = (c.req.header('sec-fetch-site') ?? 'same-origin') === 'same-origin'
-  if (home !== '' && !(isFromHome && (await findConnecting(sql, home))))
+  if (connect !== '' && !(isFromHome && (await findConnecting(sql, home))))
     return await refuse(c, deps, { kind: 'expired' })
   const { authorizationUrl, discoveryFault } = await import('../../sign-in/provider.ts')
   const asksAddress =

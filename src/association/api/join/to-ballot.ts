@@ -1,10 +1,8 @@
 import type { Context } from 'hono'
 import { privateHeaders } from '../../../edge/html/document.ts'
+import { isBrowser } from '../../../edge/http/notice.ts'
 import type { Owner } from '../../invitations/links.ts'
 import type { Notice } from '../../invitations/notice.ts'
-
-/** Every browser names this type when it follows a link. Programs do not, and get the link's own page. */
-const isBrowser = (c: Context): boolean => (c.req.header('accept') ?? '').includes('application/xhtml+xml')
 
 /** A vote's page only reads until somebody sends an answer, so a mail scanner may open it. A meeting's page would join. */
 export const leadsToBallot = (c: Context, { vote, isOver }: Notice): boolean =>
@@ -17,12 +15,15 @@ export const leadsToBallot = (c: Context, { vote, isOver }: Notice): boolean =>
 export function redirectToBallot(
   c: Context,
   meeting: number,
-  key: string,
+  shown: string,
   { usedAt, isOnPaper }: Owner,
 ): Response {
   const told = [...(usedAt ? [`used=${usedAt.getTime()}`] : []), ...(isOnPaper ? ['code'] : [])]
   const fragment = told.length > 0 ? `#${told.join('&')}` : ''
-  return c.body(null, 303, { ...privateHeaders, location: `../../meeting/${meeting}/${key}/vote${fragment}` })
+  return c.body(null, 303, {
+    ...privateHeaders,
+    location: `../../meeting/${meeting}/${shown}/vote${fragment}`,
+  })
 }
 
 /** Tells the ballot to which `redirect` leads that a code was typed, so that it offers to end the visit. */
@@ -31,7 +32,7 @@ export function asVisitByCode(c: Context, redirect: Response): Response {
   return redirect
 }
 
-/** Gives a ballot the pass of the member's page, so that it can lead back there, and sign out. */
+/** Gives a ballot what the member's page has in its address, so that it can lead back there, and sign out. */
 export function asVisitBySignIn(c: Context, redirect: Response, pass: string): Response {
   const location = redirect.headers.get('location')
   if (isBrowser(c) && location?.endsWith('/vote'))

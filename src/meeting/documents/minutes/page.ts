@@ -21,24 +21,8 @@ import { subjectOf, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 import { draftNotice, draftScript, draftStyle, lastCorrection } from './draft-notice.ts'
 
-/**
- * A page that is made to be passed on takes the key out of the browser's address, and so out of its printed footer. What
- * stands there instead is the public page on which minutes are checked. Its links have the key only while they are
- * followed, so that a saved page has none.
- */
 const script = `${draftScript}
-${printScript}
-addEventListener('DOMContentLoaded', () => {
-  if (!document.querySelector('[data-keyless]')) return
-  const base = location.href
-  const resolving = (element, name, relative = element.getAttribute(name) || '') => () => {
-    element.setAttribute(name, new URL(relative, base))
-    setTimeout(() => element.setAttribute(name, relative))
-  }
-  for (const link of document.links) link.onclick = link.onauxclick = resolving(link, 'href')
-  for (const form of document.forms) form.onsubmit = resolving(form, 'action')
-  history.replaceState(null, '', '../check')
-})`
+${printScript}`
 
 export const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle + draftStyle
 
@@ -55,6 +39,7 @@ type Reader = Readonly<{
   editAddress: string | null
   sending: Sending | null
   backAddress: string | null
+  isKeyShown: boolean
   printing: Printing
   /** Set if the short minutes give those present only as a number. */
   isCrowded: boolean
@@ -86,19 +71,14 @@ const footMarkup = ({ foot, codes }: Printed): Markup =>
 
 type Sheet = Readonly<{
   isShort: boolean
-  isKeyless: boolean
   /** What stands before the short minutes, and below the title of the full version. It is not printed. */
   actions: Markup | null
   body: Markup
 }>
 
-const sheetMarkup = (
-  printed: Printed,
-  brand: Brand | null,
-  { isShort, isKeyless, actions, body }: Sheet,
-): Markup =>
+const sheetMarkup = (printed: Printed, brand: Brand | null, { isShort, actions, body }: Sheet): Markup =>
   markup`<script>${new Markup(script)}</script>
-<main class="minutes${isShort ? ' short' : ''}"${isKeyless ? markup` data-keyless` : null}>
+<main class="minutes${isShort ? ' short' : ''}">
 ${isShort ? markup`${actions}${letterhead(printed, brand)}` : null}<h1 lang="" dir="auto">${printed.title}</h1>
 ${isShort ? null : actions}${body}${footMarkup(printed)}</main>
 `
@@ -167,10 +147,8 @@ function fullBody(minutes: Minutes, printed: Printed, { adding, printing }: Read
 /** Minutes as an HTML document. */
 export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed, reader: Reader): string {
   const { words, brand, backAddress, printing } = reader
-  const { isShort = false, without = [], persons = [] } = printing
+  const { isShort = false } = printing
   const t = minutesTexts(words.language)
-  const isKeyless = without.length + persons.length > 0
-  const warning = keyWarning(minutes.facts.long ? t('long.keepAddress') : words('keepAddress'))
   const draft = head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`
   const back = markup`<a href="${backAddress}">${minutes.facts.long ? t('long.back') : words('back')}</a>`
   const body = (isShort ? shortBody : fullBody)(minutes, printed, reader, t)
@@ -178,14 +156,11 @@ export function minutesPage(head: RecordHead, minutes: Minutes, printed: Printed
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     headerWithTools(brand, associationOf(minutes.facts), t('minutes'), markup`${backAddress ? back : null}`),
     barOf(minutes, reader, t).text,
-    isKeyless ? withoutScript(warning) : warning.text,
-    sheetMarkup(printed, brand, { isShort, isKeyless, actions: draft, body }).text,
+    keyWarning(words, reader.isKeyShown),
+    sheetMarkup(printed, brand, { isShort, actions: draft, body }).text,
     ending,
   ].join('')
 }
-
-/** A keyless page has the key in its address only if its script does not run. */
-const withoutScript = (warning: Markup): string => markup`<noscript>${warning}</noscript>\n`.text
 
 /**
  * Minutes as a later meeting attaches them. They stand below that meeting's address, so their only link is `fullAddress`, which
@@ -199,7 +174,8 @@ export function attachedPage(
     brand,
     facts,
     fullAddress,
-  }: Pick<Reader, 'words' | 'brand'> & Pick<Minutes, 'facts'> & { fullAddress: string | null },
+    isKeyShown,
+  }: Pick<Reader, 'words' | 'brand' | 'isKeyShown'> & Pick<Minutes, 'facts'> & { fullAddress: string | null },
 ): string {
   const t = minutesTexts(words.language)
   const blocks = printed.blocks.filter(({ type }) => type !== 'link')
@@ -209,8 +185,8 @@ export function attachedPage(
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     headerWithTools(brand, associationOf(facts), t('minutes'), tools(head, words, false)),
-    withoutScript(keyWarning(words('keepAddress'))),
-    sheetMarkup(printed, brand, { isShort: fullAddress !== null, isKeyless: true, actions, body }).text,
+    keyWarning(words, isKeyShown),
+    sheetMarkup(printed, brand, { isShort: fullAddress !== null, actions, body }).text,
     ending,
   ].join('')
 }
@@ -221,7 +197,7 @@ const backLink = (t: MinutesTexts): Markup => markup`<a href="minutes?form=short
 export function extractPage(
   head: RecordHead,
   printed: Printed,
-  { words, brand, query }: Pick<Reader, 'words' | 'brand'> & { query: string },
+  { words, brand, query, isKeyShown }: Pick<Reader, 'words' | 'brand' | 'isKeyShown'> & { query: string },
 ): string {
   const t = minutesTexts(words.language)
   const actions = markup`<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>\n`
@@ -229,8 +205,8 @@ export function extractPage(
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
     headerWithTools(brand, printed.above, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`),
-    withoutScript(keyWarning(words('keepAddress'))),
-    sheetMarkup(printed, brand, { isShort: true, isKeyless: true, actions, body }).text,
+    keyWarning(words, isKeyShown),
+    sheetMarkup(printed, brand, { isShort: true, actions, body }).text,
     ending,
   ].join('')
 }

@@ -30,20 +30,21 @@ export const styleFor = (brand: Brand | null): string => style + brandingStyle(b
 /** The page's Content-Security-Policy: only its inline style and the print script. */
 export const recordPolicy = (brand: Brand | null): string => inlinePolicy(styleFor(brand), printScript)
 
+export type RecordReader = Readonly<{ mayAttend: boolean; isKeyShown: boolean }>
+
 /** Streams a record as an HTML document, with the association's `brand` if there is one. */
 export async function* recordPage(
   record: MeetingRecord,
   words: Words,
   brand: Brand | null,
-  mayAttend: boolean,
+  { mayAttend, isKeyShown }: RecordReader,
 ): AsyncGenerator<string> {
   const { head } = record
   const formats = formatsOf(words)
   // Browsers name a printed PDF after the title.
   yield beginning(words.language, `${baseName(head)} – ${words('record')}`, styleFor(brand))
   yield headerWithTools(brand, '', words('record'), tools(head, words, mayAttend))
-  if (head.opened !== null)
-    yield markup`${keyWarning(words('keepAddress'))}<script>${new Markup(printScript)}</script>\n`.text
+  if (head.opened !== null) yield `${keyWarning(words, isKeyShown)}<script>${printScript}</script>\n`
   yield '<main>\n'
   yield facts(head, words, formats).text
   if (head.opened === null) {
@@ -81,8 +82,9 @@ export const headerWithTools = (
     beside: markup`<div class="tools">${controls}</div>`,
   }).text
 
-/** Stands below the print button, where people look for a way to pass a document on. */
-export const keyWarning = (text: string): Markup => markup`<aside class="key-warning">${text}</aside>\n`
+/** For a browser without cookies. It stands below the print button, where people look for a way to pass a document on. */
+export const keyWarning = (words: Words, isKeyShown: boolean): string =>
+  isKeyShown ? markup`<aside class="key-warning">${words('keepAddress')}</aside>\n`.text : ''
 
 /** The link back to the meeting and, once there is something to print, a print button. */
 export const tools = ({ opened }: RecordHead, words: Words, mayAttend: boolean): Markup =>

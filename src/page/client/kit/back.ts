@@ -1,16 +1,9 @@
 import { useEffect, useRef } from 'preact/hooks'
-import { replaceAddress } from './tab.ts'
 
 const isGuarded = (): boolean => (history.state as { guard?: true } | null)?.guard === true
 
 function guard(): void {
   if (!isGuarded()) history.pushState({ ...history.state, guard: true }, '')
-}
-
-/** Replaces the page's address, and adds to its entry's state, so that the back button does not lead to the former address. */
-export function replaceGuardedAddress(address: string, more: object): void {
-  const wasGuarded = isGuarded()
-  if (replaceAddress(address, { ...history.state, ...more, guard: undefined }) && wasGuarded) guard()
 }
 
 /**

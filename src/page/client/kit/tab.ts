@@ -20,8 +20,6 @@ export function keptInTab(name: string): string | null {
   return typeof value === 'string' ? value : stored(name)
 }
 
-export const isInSessionStorage = (name: string): boolean => stored(name) === keptInTab(name)
-
 /** Reads session storage, which works even when it is full. */
 function stored(name: string): string | null {
   try {

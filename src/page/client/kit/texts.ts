@@ -1,6 +1,7 @@
 import compile from 'icu-minify/compile'
 import { type Catalogue, type Compiled, type Texts, textsOf } from '../../../texts/texts.ts'
 import { importTexts, readersLanguage } from './files.ts'
+import { awaitQuietly } from './unready.ts'
 
 /** Set by build/pages.js. Unit tests run without a build, and get English. */
 declare const BUILT_AS: 'page' | 'part' | undefined
@@ -9,14 +10,8 @@ declare const BUILT_AS: 'page' | 'part' | undefined
 declare const pageTexts: Readonly<Record<string, Readonly<Record<string, Compiled>>>>
 
 // No module that has words runs before they are there. `loadPart` does the same for a part.
-if (typeof BUILT_AS !== 'undefined' && BUILT_AS === 'page') {
-  // A slow network is no reason to say that the page could not start.
-  const unready = document.getElementById('unready')
-  const hide = (isHidden: boolean): void => void unready?.toggleAttribute('hidden', isHidden)
-  hide(true)
-  await importTexts('page', () => hide(false))
-  hide(false)
-}
+if (typeof BUILT_AS !== 'undefined' && BUILT_AS === 'page')
+  await awaitQuietly((failed) => importTexts('page', failed))
 
 /** A catalogue in the reader's language. The build puts the catalogue's name in the place of its English file. */
 export function catalogue<English extends Catalogue>(english: English): Texts<English> {

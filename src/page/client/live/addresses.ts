@@ -1,11 +1,7 @@
-import { keptInTab } from '../kit/tab.ts'
+/** It has the handle of the member's key, or in a browser without cookies the key itself (kit/key.ts). */
+export const pagePath = location.pathname.replace(/\/+$/, '')
 
-/** It has the key even after a desk has taken that out of the address bar (meeting/desk/hidden-key.ts). */
-export const pagePath = keptInTab(location.pathname) ?? location.pathname.replace(/\/+$/, '')
-
-export const isKeyHidden = (): boolean => location.pathname.endsWith('/desk')
-
-/** A meeting's documents are under its page's address, which contains the member's key. */
+/** A meeting's documents are under its page's address. */
 export const recordAddress = `${pagePath}/record`
 export const minutesAddress = `${pagePath}/minutes?form=short`
 export const reportAddress = `${pagePath}/item.report`

@@ -8,6 +8,7 @@ import type { Caller } from './caller.ts'
 import type { MeetingClient } from './client.ts'
 
 // Parts take these from here, so that they need not bring them, or the table of all lines, a second time.
+export { withKey } from '../kit/key.ts'
 export { announcedKeys } from './announced.ts'
 export { isCommonRefusal, named, refusalText } from './refusals.ts'
 export { currentResult, isAsked, isChair, ownVote, pendingVote } from './state.ts'

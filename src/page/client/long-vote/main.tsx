@@ -1,5 +1,6 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
+import { loadOwnKey, withKey } from '../kit/key.ts'
 import { openVault } from '../kit/vault.ts'
 import { pagePath } from '../live/addresses.ts'
 import { linkPath } from './addresses.ts'
@@ -8,9 +9,10 @@ import { VotePage } from './page.tsx'
 import { t } from './texts.ts'
 import { openVisit } from './visit.ts'
 
-const vault = openVault(pagePath)
+await loadOwnKey()
+const vault = openVault(withKey(pagePath))
 const page = document.getElementById('page') as HTMLElement
-const client = new VoteClient(linkPath, () => draw())
+const client = new VoteClient(withKey(linkPath), () => draw())
 const visit = openVisit(vault, () => draw())
 const draw = (): void =>
   render(visit?.isOver() ? null : <VotePage client={client} vault={vault} visit={visit} />, page)

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { withKey } from '../kit/key.ts'
 import { loadPart } from '../kit/part.ts'
 import { linkPath } from './addresses.ts'
 import * as hooks from './hooks.ts'
@@ -10,5 +11,5 @@ import type { VoteProps } from './voting.tsx'
 export function PostalDuty({ client, data }: Pick<VoteProps, 'client' | 'data'>): JSX.Element | null {
   const [loaded, setLoaded] = useState<typeof part | null>(null)
   useEffect(() => void loadPart<typeof part>('post', hooks).then(setLoaded), [])
-  return loaded && <loaded.ConfirmPost client={client} data={data} linkPath={linkPath} />
+  return loaded && <loaded.ConfirmPost client={client} data={data} linkPath={withKey(linkPath)} />
 }

@@ -9,9 +9,8 @@ import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
 import { MemberHeader } from '../kit/member-header.tsx'
 import { t as ofTalk } from '../kit/talk/texts.ts'
-import { isKeyHidden, recordAddress } from '../live/addresses.ts'
+import { recordAddress } from '../live/addresses.ts'
 import { Announcer } from '../live/announcer.tsx'
-import { Leaving } from './leaving.tsx'
 import { isOfSecretVote, keptVotes } from '../ballot-box/types.ts'
 import { HowConnected } from '../live/connection.tsx'
 import type { Ask } from './polls/desk.tsx'
@@ -82,8 +81,9 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
   const { part } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
-  const { part: desk } = usePart('desk', hasDesk || wantsRules || wasAtDesk || isKeyHidden())
+  const { part: desk } = usePart('desk', hasDesk || wantsRules || wasAtDesk)
   const { part: polls } = usePart('polls', state.wasIn && !isAssembly)
+  const { part: device } = usePart('device', isGone || ask?.type === 'leave')
   const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
   const isIn = state.wasIn && !isAssembly
@@ -94,17 +94,14 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }
   const around = (page: JSX.Element): JSX.Element => (
     <>
-      {desk && <desk.HiddenKey state={state} />}
       {desk && <desk.Unsaved state={state} />}
       {page}
       <Announcer readsLines={readsLines} wording={part ?? desk} />
       {ask &&
         !isGone &&
-        (ask.type === 'leave' ? (
-          <Leaving state={state} onClose={() => setAsk(null)} />
-        ) : (
-          polls && <polls.Asking ask={ask} state={state} onClose={() => setAsk(null)} />
-        ))}
+        (ask.type === 'leave'
+          ? device && <device.Leaving state={state} onClose={() => setAsk(null)} />
+          : polls && <polls.Asking ask={ask} state={state} onClose={() => setAsk(null)} />)}
     </>
   )
   if (isAssembly && Page && state.wasIn && !isGone)
@@ -240,6 +237,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       <main>
         {part && isGone && <part.Afterwards state={state} isOver={isOver} />}
         {isGone && !(part && isOver) && <Gone phase={phase} wasIn={state.wasIn} />}
+        {isGone && !(part && isOver) && device && <device.OwnDevice />}
         {!isGone && !isIn && (
           <p class="empty">
             {state.obstacle

@@ -3,6 +3,7 @@ import { AskDialog } from '../kit/dialog.tsx'
 import { useTools } from '../live/hooks.ts'
 import type { State } from '../live/state.ts'
 import { t } from '../live/texts.ts'
+import { OwnDevice } from './own-device.tsx'
 
 /** Asks whether the user wants to leave the meeting. */
 export function Leaving({ state, onClose }: { state: State; onClose: () => void }): JSX.Element {
@@ -17,6 +18,7 @@ export function Leaving({ state, onClose }: { state: State; onClose: () => void 
     >
       <p>{t('ask.leaveMore')}</p>
       {state.meeting?.state === 'open' && <p>{t('ask.leaveOpen')}</p>}
+      <OwnDevice />
     </AskDialog>
   )
 }

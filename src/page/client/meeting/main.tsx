@@ -1,5 +1,5 @@
 // This import comes first: the others wait for the page's texts.
-import { client, hasKey, vault } from './start.ts'
+import { client, vault } from './start.ts'
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { readersTag } from '../kit/language.ts'
@@ -15,14 +15,7 @@ const caller = new Caller(client, vault.read('sound', true))
 document.documentElement.lang = t.language
 keepFocus()
 const page = document.getElementById('page')
-if (page && !hasKey)
-  render(
-    <main>
-      <h1 class="gone">{t('gone.noKey')}</h1>
-    </main>,
-    page,
-  )
-else if (page)
+if (page)
   render(
     <ToolsContext.Provider value={{ language: tag, client, vault, caller }}>
       <App

@@ -1,4 +1,5 @@
 import { preload } from '../kit/files.ts'
+import { loadOwnKey, withKey } from '../kit/key.ts'
 import { replaceAddress } from '../kit/tab.ts'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
@@ -8,18 +9,18 @@ import { MeetingClient } from '../live/client.ts'
 // This runs before the page has its texts, so that the server answers while they load and a slow phone starts up.
 // Nothing that is imported here may have words.
 
-export const vault = openVault(pagePath)
+preload('page')
+await loadOwnKey()
+
+export const vault = openVault(withKey(pagePath))
 export const client = new MeetingClient(
-  `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`,
+  `${location.origin.replace(/^http/, 'ws')}/ws${withKey(pagePath)}`,
   vault,
   localDay,
 )
 client.onLongVote = () => location.replace(`${pagePath}/vote`)
 client.hold()
-
-/** False at the address of a desk whose key this tab has not stored. */
-export const hasKey = !pagePath.endsWith('/desk')
-if (hasKey) client.start()
+client.start()
 
 // An invitation adds this. It leads to an assembly, whose page need not wait for the server to say so.
 if (location.hash === '#invited') {

@@ -3,6 +3,7 @@ import { loadPart } from '../kit/part.ts'
 import * as hooks from '../live/hooks.ts'
 import type * as assembly from './parts/assembly.ts'
 import type * as desk from './parts/desk.ts'
+import type * as device from './parts/device.ts'
 import type * as forms from './parts/forms.ts'
 import type * as hall from './parts/hall.ts'
 import type * as polls from './parts/polls.ts'
@@ -12,6 +13,7 @@ import type * as ranked from './parts/ranked.ts'
 type Parts = {
   assembly: typeof assembly
   desk: typeof desk
+  device: typeof device
   forms: typeof forms
   hall: typeof hall
   polls: typeof polls

@@ -1,4 +1,5 @@
 import { render } from 'preact'
+import { loadOwnKey, withKey } from '../kit/key.ts'
 import { readersTag } from '../kit/language.ts'
 import { ToolsContext } from '../live/hooks.ts'
 import { MeetingClient } from '../live/client.ts'
@@ -14,7 +15,8 @@ import { t } from './texts.ts'
  * stored for reloads.
  */
 function takeAddress(): string {
-  const [, meeting = '', key] = /^\/meeting\/(\d+)(?:\/([\w-]+))?\/hall\/*$/.exec(location.pathname) ?? []
+  const [, meeting = '', key] =
+    /^\/meeting\/(\d+)(?:\/([\w-]+))?\/hall\/*$/.exec(withKey(location.pathname)) ?? []
   const shown = `/meeting/${meeting}/hall`
   const stored = `key of ${shown}`
   if (key !== undefined) {
@@ -27,6 +29,7 @@ function takeAddress(): string {
   return `${location.origin.replace(/^http/, 'ws')}/ws/meeting/${meeting}/${known}/hall`
 }
 
+await loadOwnKey()
 const tag = readersTag()
 const address = takeAddress()
 const vault = openVault(address)

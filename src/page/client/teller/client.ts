@@ -15,6 +15,7 @@ import type {
 } from '../../../meeting/long/secret/data.ts'
 import { breathing } from '../kit/breathe.ts'
 import { onWake } from '../kit/heartbeat.ts'
+import { withKey } from '../kit/key.ts'
 import { documentMs, pause, read, request } from '../kit/request.ts'
 import { openVault } from '../kit/vault.ts'
 import { stayAwake } from '../kit/wake-lock.ts'
@@ -203,7 +204,7 @@ export class TellerClient {
   async #report(): Promise<void> {
     const cause = this.#toReport
     if (cause === null || cause === this.#reported) return
-    const answer = await request(`${this.link}/teller.refusal`, postOf({ cause })).catch(() => null)
+    const answer = await request(`${withKey(this.link)}/teller.refusal`, postOf({ cause })).catch(() => null)
     if (answer && answer.status < 500 && answer.status !== 429) this.#reported = cause
   }
 
@@ -258,7 +259,7 @@ export class TellerClient {
     limitMs?: number,
   ): Promise<{ code: string; text: string } | null> {
     const number = ++this.#asked
-    const answer = await request(`${this.link}/${route}`, init, limitMs).catch(() => null)
+    const answer = await request(`${withKey(this.link)}/${route}`, init, limitMs).catch(() => null)
     const json: unknown = await answer?.json().catch(() => null)
     if (number !== this.#asked) return null
     const status = answer?.status ?? 0

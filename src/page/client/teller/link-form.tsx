@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Header } from '../kit/header.tsx'
+import { hasHandle } from '../kit/key.ts'
 import { t } from './texts.ts'
 
 /** As a saved file, the page has to be told where the vote is. Any of the teller's links to it will do. */
@@ -11,7 +12,7 @@ export function LinkForm({ onLink }: { onLink: (link: string) => void }): JSX.El
     event.preventDefault()
     const [, base, own] =
       /^(https?:\/\/\S+?)\/(?:meeting|join)(\/\d+\/[\w-]{54})(?![\w-])/.exec(typed.trim()) ?? []
-    if (base) onLink(`${base}/meeting${own}`)
+    if (base && !hasHandle(typed)) onLink(`${base}/meeting${own}`)
     else setBad(true)
   }
   return (

@@ -1,5 +1,6 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
+import { loadOwnKey } from '../kit/key.ts'
 import { pagePath } from '../live/addresses.ts'
 import { isSaved, TellerClient } from './client.ts'
 import { LinkForm } from './link-form.tsx'
@@ -15,6 +16,7 @@ function open(link: string): void {
   client.start()
 }
 
+await loadOwnKey()
 document.documentElement.lang = t.language
 keepFocus()
 if (isSaved) render(<LinkForm onLink={open} />, page)

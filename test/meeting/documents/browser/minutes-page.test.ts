@@ -63,7 +63,10 @@ test(
     await press(approve)
     await assertInSight(chair.getByText('You have approved these minutes'))
     assert.equal(await chair.getByText('Approve these minutes').count(), 0)
-    await fetch(chair.url(), { method: 'POST', body: new URLSearchParams({ kind: 'approval' }) })
+    await fetch(plenum.url(`/meeting/${meeting.id}/${meeting.key(0)}/minutes`), {
+      method: 'POST',
+      body: new URLSearchParams({ kind: 'approval' }),
+    })
     await chair.reload()
     assert.equal(await chair.getByText(`${meeting.name(0)} approved these minutes on`).count(), 1)
     await assertAccessible(chair, "the chair's minutes")

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, before, suite, test } from 'node:test'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { assertAccessible, launchChromium, noChromium, phone } from '../../../support/browser.ts'
+import { withHandle } from '../../../support/copied-addresses.ts'
 import { createDatabase } from '../../../support/database.ts'
 import type { Database } from '../../../support/database.ts'
 import { createMeetingFixture } from '../../../support/meeting-fixture.ts'
@@ -72,7 +73,8 @@ suite('the record page in Chromium', { skip }, () => {
 
   test('the page makes no other requests, runs only its print script, and shows hostile input as text', async () => {
     const { page, said } = await visit()
-    assert.deepEqual(said, [`/meeting/${meeting.id}/${meeting.key(0)}/record`])
+    const path = `/meeting/${meeting.id}/${meeting.key(0)}/record`
+    assert.deepEqual(said, [path, path, withHandle(path)])
     assert.match(
       await page.title(),
       /^Assembly script document\.title = owned script .* 2026-03-14 – Transcript of the meeting$/,
@@ -123,7 +125,6 @@ suite('the record page in Chromium', { skip }, () => {
     assert.ok(Number(pages) >= 4 && Number(pages) <= 12, `${pages} pages`)
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' })
     assert.equal(await page.locator('nav').isVisible(), false)
-    assert.equal(await page.locator('.key-warning').isVisible(), false)
     assert.equal(await page.getByRole('button').count(), 0)
     assert.ok((await page.locator('.people > li').count()) >= 70)
     const rolled = `(() => {

@@ -1,16 +1,9 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import {
-  assertAccessible,
-  noChromium,
-  openPage,
-  picture,
-  servePages,
-  type Visit,
-} from '../../../support/browser.ts'
+import { noChromium, openPage, picture, servePages, type Visit } from '../../../support/browser.ts'
 import { askAll, atDesk, confirm, goOn, v1 } from '../../../support/desk-page.ts'
-import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
+import { assertInSight, button, press } from '../../../support/in-sight.ts'
 import type { Member } from '../../../support/meeting-client.ts'
 import type { MeetingFixture } from '../../../support/meeting-fixture.ts'
 import { lookAt } from '../../../support/preparing.ts'
@@ -35,7 +28,6 @@ suite('a desk on a shared screen', { skip: noChromium }, async () => {
   async function share(t, commands: object[] = [], options: Visit = {}) {
     const desk = await atDesk(t, served, [...opened, call, ...commands], options)
     const { chair, meeting } = desk
-    await chair.waitForURL(`**/meeting/${meeting.id}/desk`)
     const shown: string[] = []
     chair.on('framenavigated', (frame) => shown.push(frame.url()))
     const assertNoKey = async (): Promise<void> => {
@@ -61,7 +53,6 @@ suite('a desk on a shared screen', { skip: noChromium }, async () => {
     await chair.goBack()
     await chair.locator('.desk-page').waitFor()
     await assertNoKey()
-    // Like a restored tab, this one has the session storage. Unlike it, it lacks the history's state.
     const [copy] = await Promise.all([
       chair.waitForEvent('popup'),
       chair.evaluate('void open(location.href)'),
@@ -71,14 +62,16 @@ suite('a desk on a shared screen', { skip: noChromium }, async () => {
 
   test('whoever types the address that they saw is told to open their link', async (t) => {
     const { chair } = await share(t)
-    const other = await openPage(t, served.browser, served.plenum, new URL(chair.url()).pathname)
-    await assertInSight(other.getByRole('heading', { name: 'Open your link again' }))
+    const other = await openPage(t, served.browser, served.plenum, new URL(chair.url()).pathname, {
+      mayComplain: /status of 403/,
+    })
+    await assertInSight(other.getByRole('heading', { name: 'Open your own link' }))
     await lookAt(other, 'shared-no-key')
     await assertInSight(chair.getByRole('heading', { name: 'The meeting is open' }))
   })
 
   test('the opening screen offers the big screen, which opens without a warning or a key', async (t) => {
-    const { chair, meeting, assertNoKey } = await share(t)
+    const { chair, assertNoKey } = await share(t)
     await lookAt(chair, 'shared-opening')
     const pages: string[] = []
     chair.context().on('request', (request) => request.isNavigationRequest() && pages.push(request.url()))
@@ -87,75 +80,8 @@ suite('a desk on a shared screen', { skip: noChromium }, async () => {
       press(link(chair, 'Share the big screen')),
     ])
     await screen.getByText(/^6 of \d+ present/).waitFor()
-    assert.deepEqual(pages, [served.plenum.url(`/meeting/${meeting.id}/hall`)])
+    assert.deepEqual(pages, [`${chair.url()}/hall`])
     await assertNoKey()
-  })
-
-  test('no link shows the key, and one that opens it first says to stop sharing', async (t) => {
-    const { chair, meeting, assertNoKey } = await share(t)
-    await press(button(chair, 'More'))
-    await press(chair.getByText('Rules, people and documents'))
-    await link(chair, 'Transcript').scrollIntoViewIfNeeded()
-    await assertNoKey()
-    await link(chair, 'Transcript').click({ button: 'middle' })
-    await warning(chair).waitFor()
-    await lookAt(chair, 'shared-warning')
-    await confirm(chair, 'Back')
-    assert.equal(chair.context().pages().length, 1)
-    await press(link(chair, 'Transcript'))
-    const [record] = await Promise.all([
-      chair.context().waitForEvent('page'),
-      confirm(chair, 'I am not sharing'),
-    ])
-    await record.waitForURL(`**/${meeting.key(0)}/record`)
-    await assertInSight(button(record, 'Print'), record.getByText('The address of this page is your key'))
-    await lookAt(record, 'shared-transcript')
-  })
-
-  test('the minutes are behind the warning too, and say beside Print that their address is a key', async (t) => {
-    const { chair, meeting, assertNoKey } = await share(t)
-    await press(button(chair, 'Next: the end of the meeting'))
-    await goOn(chair, 'Finish the meeting')
-    await chair.getByText('Check code', { exact: true }).waitFor()
-    await chair.reload()
-    const minutes = chair.getByRole('link', { name: /minutes/ }).last()
-    await minutes.and(chair.locator('[href*="/desk#"]')).waitFor()
-    await assertNoKey()
-    await press(minutes)
-    await confirm(chair, 'I am not sharing')
-    await chair.waitForURL(`**/${meeting.key(0)}/minutes?form=short`)
-    for (const form of ['short', 'full']) {
-      if (form === 'full') await chair.goto(chair.url().replace('?form=short', ''))
-      await chair.setViewportSize(smallPhone)
-      await assertInSight(button(chair, 'Print'), chair.getByText('The address of this page is your key'))
-      await picture(chair, `shared-minutes-${form}`)
-      await assertAccessible(chair, form)
-    }
-  })
-
-  test('a call that is added later takes the key out of the history too', async (t) => {
-    const { chair, meeting, member } = await atDesk(t, served, opened)
-    assert.ok(chair.url().includes(meeting.key(0)))
-    await askAll(await meeting.join(0, v1), {
-      type: 'appoint',
-      user: meeting.user(1),
-      role: 'secretary',
-      appointed: true,
-    })
-    await press(button(chair, 'Use this window instead'))
-    await chair.locator('.desk-page').waitFor()
-    await askAll(member, call)
-    await chair.waitForURL('**/desk')
-    await chair.evaluate('history.go(-2)')
-    await chair.getByRole('dialog').waitFor()
-    assert.ok(!chair.url().includes(meeting.key(0)))
-  })
-
-  test('a phone keeps the key in its address', async (t) => {
-    const phone = { viewport: smallPhone, isMobile: true, hasTouch: true }
-    const { chair, meeting } = await atDesk(t, served, [...opened, call], phone)
-    await link(chair, 'Share the big screen').waitFor()
-    assert.ok(chair.url().includes(meeting.key(0)))
   })
 
   test('her secret ballot is folded, while her page draws its paper, keeps a teller’s key and opens the box', async (t) => {

@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { announced } from '../../../support/announcements.ts'
 import { enroll } from '../../../support/assembly.ts'
 import { launchChromium, noChromium, openPage, picture, type Visit } from '../../../support/browser.ts'
+import { withOwnKey } from '../../../support/copied-addresses.ts'
 import { CountingChair, monitor } from '../../../support/counting-chair.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { KeyboardUser } from '../../../support/keyboard.ts'
@@ -245,7 +246,10 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await secretary.keyboard.insertText(note.slice(23))
   await secretary.getByText(/^Saved/).waitFor()
   const draft = await secretary.getByRole('link', { name: 'Draft minutes' }).getAttribute('href')
-  assert.match(await read(draft ?? ''), new RegExp(`Draft: the meeting is not over.*${note}`, 's'))
+  assert.match(
+    await read(await withOwnKey(secretary, draft)),
+    new RegExp(`Draft: the meeting is not over.*${note}`, 's'),
+  )
 
   chair.begins('put a prepared question')
   await chair.goesOn('Put to the vote')

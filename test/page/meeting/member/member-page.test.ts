@@ -3,6 +3,7 @@ import { suite, test } from 'node:test'
 import { announced } from '../../../support/announcements.ts'
 import { ask, houseRules } from '../../../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages } from '../../../support/browser.ts'
+import { withHandle } from '../../../support/copied-addresses.ts'
 import { assertInSight, button, laptop, press } from '../../../support/in-sight.ts'
 import { KeyboardUser } from '../../../support/keyboard.ts'
 import { assertFits, assertNarrow, said, stageAssembly, tab, v1 } from '../../../support/member-page.ts'
@@ -142,7 +143,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await said(page, /^Copied/).waitFor()
     assert.equal(await page.evaluate('navigator.clipboard.readText()'), code)
     assert.ok((await meeting.texts()).some((line) => line.includes(code)))
-    const base = `/meeting/${meeting.id}/${meeting.key(1)}`
+    const base = withHandle(`/meeting/${meeting.id}/${meeting.key(1)}`)
     assert.equal(await minutes.getAttribute('href'), `${base}/minutes?form=short`)
     assert.equal(
       await page.getByRole('link', { name: 'Check the minutes' }).getAttribute('href'),

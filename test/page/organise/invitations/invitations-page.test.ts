@@ -7,6 +7,7 @@ import { after, suite, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
+import { withHandle } from '../../../support/copied-addresses.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import { moveTime } from '../../../support/move-time.ts'
@@ -216,7 +217,7 @@ suite('the invitations of a meeting', { skip }, async () => {
     await typeIn(page.getByLabel('The code on your invitation'), code.toLowerCase())
     await press(button(page, 'Go to the meeting'))
     const keys = await club.keys(id)
-    await page.waitForURL(`${club.origin}/meeting/${id}/${keys.get(ada)}`)
+    await page.waitForURL(withHandle(`${club.origin}/meeting/${id}/${keys.get(ada)}`))
     await page.locator('.desk-page').waitFor()
 
     const stays = () => club.db.sql`select * from plenum.attendance where meeting_id = ${id}`

@@ -157,7 +157,7 @@ suite('secret votes for members without a device', { skip }, async () => {
       assert.doesNotMatch(sheets.join(), /meeting\//)
       await papers.evaluate('print = () => (window.printedAt = location.href)')
       await press(button(papers, 'Print'))
-      assert.equal(await papers.evaluate('printedAt'), `${club.origin}/`)
+      assert.match(await papers.evaluate('printedAt'), /\/handle-[\w-]+\/ballot-papers/)
     },
   )
 
@@ -174,11 +174,10 @@ suite('secret votes for members without a device', { skip }, async () => {
     const endAndGoBack = async (label: string): Promise<void> => {
       await scrollAndPress(button(page, label))
       await field.waitFor()
-      for (const _ of [1, 2]) {
-        await page.goBack({ waitUntil: 'commit' }).catch(() => null)
-        await page.waitForURL(/\/join$/)
-        assert.equal(await field.inputValue(), '')
-      }
+      await page.goBack({ waitUntil: 'commit' }).catch(() => null)
+      await page.getByRole('heading', { name: 'Open your own link' }).waitFor()
+      await press(link(page, 'I have a code on paper'))
+      assert.equal(await field.inputValue(), '')
     }
     await typeCode()
     await press(page.getByRole('radio', { name: 'Yes' }))

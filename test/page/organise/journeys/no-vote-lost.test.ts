@@ -26,7 +26,7 @@ suite('votes between links, paper and the door', { skip }, async () => {
     await said(member, 'Your ballot paper is ready').waitFor()
     const key = `new${meeting.key(1).slice(3)}`
     await served.sql`update membership_membermeetingkey set key = ${key} where meeting_id = ${meeting.id} and member_id = ${meeting.user(1)}`
-    await member.goto(member.url().replace(meeting.key(1), key))
+    await member.goto(served.plenum.url(`/meeting/${meeting.id}/${key}`))
     // The box may have opened by itself meanwhile.
     assert.match(await ask(chair, { type: 'openurn' }), /^(done|The urn is open)$/)
     await press(member.getByRole('radio', { name: 'No' }))

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { withHandle } from '../../../support/copied-addresses.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { election, makeLongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
@@ -19,7 +20,7 @@ suite('a vote that is over', { skip: noChromium }, async () => {
   test('the address of an extract, or of a print without names, holds no key', async (t) => {
     for (const name of ['minutes.extract?item=1', 'minutes?without=links']) {
       const page = await openPage(t, browser, club.plenum, `${vote.officers}/${name}`)
-      await page.waitForURL(`**/meeting/${vote.id}/check`)
+      assert.equal(page.url(), withHandle(`${club.origin}${vote.officers}/${name}`))
       if (!name.includes('extract')) await press(page.getByText('More', { exact: true }))
       const [file] = await Promise.all([
         page.waitForEvent('download'),

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { withOwnKey } from '../../../support/copied-addresses.ts'
 import { Electorate } from '../../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import {
@@ -99,20 +100,21 @@ test(
     await signInAs(voter, 'Bo', 'Use another account')
     await see(voter, 'project-8-home')
     const home = voter.url()
-    assert.deepEqual(await voter.context().cookies(), [])
+    assert.match(home, /list=handle-/)
     await press(voter.locator('button.main'))
     for (const name of ['Sam Toth', 'Rae Silva']) await reach(voter.getByRole('checkbox', { name }))
     await press(button(voter, /^Review/))
     await press(button(voter, 'Send my vote'))
     await voter.getByText('Your vote is stored').waitFor()
-    const ballot = voter.url()
+    const keyed = [await withOwnKey(voter, home), await withOwnKey(voter, `${voter.url()}.json`)]
     assert.equal(club.origin + (await link(voter, 'Your member page').getAttribute('href')), home)
     await see(voter, 'project-8-stored')
     await press(button(voter, 'Sign out'))
     await voter.getByText('You have signed out').waitFor()
     await see(voter, 'project-8-out')
-    for (const address of [home, `${ballot}.json`])
-      assert.equal((await new Surfer(club).ask(address)).status, 404)
+    const kept = (await voter.context().cookies()).map(({ name }) => name)
+    assert.doesNotMatch(kept.join(), /handle-/)
+    for (const address of keyed) assert.equal((await new Surfer(club).ask(address)).status, 404)
 
     // He gives up his name, and a stranger tries it. The organiser finds both accounts in his record.
     github.users.set('bo-lind', github.users.get('Bo'))

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { request } from '../../kit/request.ts'
 import { pagePath } from '../../live/addresses.ts'
+import { withKey } from '../../live/hooks.ts'
 import { useFetched } from './fetched.ts'
 
 type Apologies = Readonly<{
@@ -21,7 +22,7 @@ export function useApologies(version: number | null): Apologies {
   async function storeApology(member: number, isSent: boolean): Promise<void> {
     setSaving(true)
     const body = new URLSearchParams({ member: String(member), sent: isSent ? 'yes' : 'no' })
-    const answer = await request(`${pagePath}/apologies`, { method: 'POST', body }).catch(() => null)
+    const answer = await request(withKey(`${pagePath}/apologies`), { method: 'POST', body }).catch(() => null)
     setSaved(({ times }) => ({ times: times + 1, hasFailed: !answer?.ok }))
   }
 

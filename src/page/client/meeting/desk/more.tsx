@@ -16,6 +16,7 @@ import { mayCheckIn } from '../hall/duties.ts'
 import { CheckIn, RoomList } from './hall.tsx'
 import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { HelpLink } from '../../kit/help.tsx'
+import { OwnLink } from '../own-link.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */
 export type Panel = string | number
@@ -122,7 +123,10 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
           {hasRecord && tabLink(minutesAddress, t('more.minutes'))}
           <GuideLinks />
         </div>
-        <div class="desk-settings">{settings}</div>
+        <div class="desk-settings">
+          {settings}
+          <OwnLink />
+        </div>
       </details>
     </>
   )

@@ -5,7 +5,7 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import { documentMs, request } from '../../kit/request.ts'
 import { reportAddress } from '../../live/addresses.ts'
 import type { Item } from '../../live/assembly/items.ts'
-import { useTools } from '../../live/hooks.ts'
+import { useTools, withKey } from '../../live/hooks.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 
 /** Announces the long vote that an item reports, and shows its result to the meeting as the item's text. */
@@ -19,7 +19,7 @@ export function ReportButton({ item, look }: { item: Item; look: string }): JSX.
       method: 'POST',
       headers: { 'content-type': 'application/json', 'accept-language': t.language },
     }
-    const { code, text } = (await request(reportAddress, post, documentMs)
+    const { code, text } = (await request(withKey(reportAddress), post, documentMs)
       .then((answer) => answer.json())
       .catch(() => ({ code: '' }))) as { code?: string; text: string }
     if (code === undefined)

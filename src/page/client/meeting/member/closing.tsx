@@ -16,6 +16,7 @@ import { decisionsShown } from '../../proceedings/decisions.ts'
 import { DecisionList } from '../../proceedings/outcome.tsx'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { usePart } from '../use-part.ts'
 import { s } from './sheet-texts.ts'
 
 /** The last screen: what was decided, the check code, and the way to the minutes. */
@@ -27,6 +28,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
   useEffect(() => {
     if (given !== '') keep(given)
   }, [given])
+  const { part: device } = usePart('device', true)
   const code = given || (state.wasIn ? '' : kept)
   return (
     <section class="step">
@@ -34,6 +36,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
       {decisionsShown(state).length > 0 && <h3>{t('end.decisions')}</h3>}
       <DecisionList state={state} />
       {code !== '' && <CheckCode state={state} code={code} seal={given === '' ? null : seal} />}
+      {device && <device.OwnDevice />}
       <Footer class="step-foot">
         <p class="step-links">
           <a class="link" href={code === '' ? checkAddress : `${checkAddress}#code=${code}`}>

@@ -11,6 +11,7 @@ import { Footer } from '../../ballot/footer.tsx'
 import { HelpLink } from '../../kit/help.tsx'
 import { s } from './sheet-texts.ts'
 import { PeopleView } from '../people-view.tsx'
+import { OwnLink } from '../own-link.tsx'
 
 type PeopleProps = {
   state: State
@@ -38,7 +39,10 @@ export function People({ state, open, settings, instead }: PeopleProps): JSX.Ele
         )}
         <HelpLink to="member/taking-part" />
       </p>
-      <div class="settings">{settings}</div>
+      <div class="settings">
+        {settings}
+        <OwnLink />
+      </div>
       <LegalLinks />
       <h3>{s('people.here')}</h3>
       {assembly && <Quorum assembly={assembly} />}

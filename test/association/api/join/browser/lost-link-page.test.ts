@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { openAssociation } from '../../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../../support/browser.ts'
+import { withHandle } from '../../../../support/copied-addresses.ts'
 import { assertInSight, button, press, smallPhone } from '../../../../support/in-sight.ts'
 import { makeLongVote } from '../../../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../../../support/mail-server.ts'
@@ -43,7 +44,7 @@ test(
     await see('4-list')
     await press(button(page, 'Read and vote'))
     await page.getByText('Buy a boat?').first().waitFor()
-    assert.equal(new URL(page.url()).pathname, `${await vote.pathOf(ada)}/vote`)
+    assert.equal(new URL(page.url()).pathname, withHandle(`${await vote.pathOf(ada)}/vote`))
     await vote.cast(ada, 0)
     await page.reload()
     await scrollAndPress(page.getByRole('link', { name: 'Your member page' }))

@@ -1,0 +1,21 @@
+// A page's address has a handle in place of the key, if the browser keeps cookies (src/edge/handles). Links and reading keep the
+// handle. A change and a websocket need the key, and what the browser has stored is filed under it.
+import { askAboutCookie } from './key-cookie.ts'
+import { awaitQuietly } from './unready.ts'
+
+const handlePattern = /handle-[\w-]{47}/
+
+let ownKey = ''
+
+export const hasHandle = (address = location.pathname): boolean => handlePattern.test(address)
+
+/** A part takes this from its page's hooks.ts, because a copy of its own would not have the key. */
+export const withKey = (address: string, key = ownKey): string => address.replace(handlePattern, key)
+
+/** A page awaits this before it starts. */
+export async function loadOwnKey(): Promise<void> {
+  if (!hasHandle()) return
+  const key = await awaitQuietly((failed) => askAboutCookie(location.pathname, 'read', failed))
+  // Without its cookie the page has come from the browser's cache. The server's own answer asks for the link.
+  ownKey = key ?? (await new Promise<never>(() => location.reload()))
+}

@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer, request } from 'node:http'
+import { after, suite, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { freePort } from '../../../demo/port.ts'
+import { isOfSecretVote } from '../../../src/page/client/ballot-box/types.ts'
+import { nameFor } from '../../../src/page/client/kit/hash.ts'
+import { openAssociation } from '../../support/association.ts'
+import { noChromium, openPage, servePages, visit } from '../../support/browser.ts'
+import { tryCopiedAddresses, withHandle } from '../../support/copied-addresses.ts'
+import { homeOf } from '../../support/decisions.ts'
+import type { Window } from '../../support/engine.ts'
+import { assertInSight, button, press, smallPhone } from '../../support/in-sight.ts'
+import { makeLongVote } from '../../support/long-vote.ts'
+import { createMeetingFixture } from '../../support/meeting-fixture.ts'
+import { putSecretMotion, said, stageAssembly, tab } from '../../support/member-page.ts'
+import { lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
+import { until } from '../../support/until.ts'
+
+const windowOf = (page: Page): Window => ({
+  goto: async (url) => void (await page.goto(url)),
+  evaluate: (expression) => page.evaluate(expression),
+  clickAt: (x, y) => page.mouse.click(x, y),
+})
+
+const mayComplain = /status of 40[34]/
+const askForLink = (page: Page) => page.getByRole('heading', { name: 'Open your own link' })
+const keptKeys = async (page: Page): Promise<string[]> => [
+  ...new Set(
+    (await page.context().cookies()).map(({ value }) => value).filter((value) => value.length === 54),
+  ),
+]
+
+suite('an address that somebody copies', { skip: noChromium }, async () => {
+  const served = await servePages(() => ['-rate', '0'])
+  const { browser } = served
+
+  test('opens nothing of an evening or a written vote in a second browser', async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const open = () => openPage(t, browser, club.plenum, '/help', { mayComplain })
+    const [own, other] = [await open(), await open()]
+    await tryCopiedAddresses(club, windowOf(own), windowOf(other))
+    await other.goto(`${club.origin}${withHandle(`/join/1/${[...(await club.keys(1)).values()][0]}`)}`)
+    await assertInSight(other.getByRole('link', { name: 'I have a code on paper' }))
+    await lookAt(other, 'copied-address')
+  })
+
+  test('a secret ballot carries no cookie, and its paper is filed under the key', async (t) => {
+    const staged = await stageAssembly(t, served, 5)
+    const { meeting, chairs, enter } = staged
+    await chairs({ type: 'open' })
+    const page = await enter(1)
+    const openBox = await putSecretMotion(staged)
+    await assertInSight(said(page, 'Your ballot paper is ready'))
+    // Browsers hold such names from pages that had the key in their address.
+    const prefix = `plenum:${nameFor(`/meeting/${meeting.id}/${meeting.key(1)}`)}:`
+    const names: string[] = await page.evaluate('Object.keys(localStorage)')
+    assert.ok(
+      names.some((name) => name.startsWith(prefix) && isOfSecretVote(name.slice(prefix.length))),
+      names.join(),
+    )
+    await page.reload()
+    await openBox()
+    await press(radio(page, 'Yes'))
+    const [ballot] = await Promise.all([page.waitForRequest('**/ballot/*'), press(button(page, 'Vote Yes'))])
+    await assertInSight(said(page, 'Your ballot is in the box'))
+    assert.doesNotMatch(JSON.stringify(await ballot.allHeaders()), /cookie|referer/)
+    assert.deepEqual(await page.context().cookies(ballot.url()), [])
+  })
+
+  test('two members share a phone, and one copies her link and is forgotten', async (t) => {
+    const { meeting, chairs, enter } = await stageAssembly(t, served, 3)
+    await chairs({ type: 'open' })
+    const page = await enter(1, { mayComplain, permissions: ['clipboard-read', 'clipboard-write'] })
+    const linkOf = (index: number): string =>
+      served.plenum.url(`/meeting/${meeting.id}/${meeting.key(index)}`)
+    await page.goto(linkOf(2))
+    for (const [index, name] of [
+      [2, 'José Núñez'],
+      [1, 'Zoë van den Berg'],
+    ] as const) {
+      await page.goto(withHandle(linkOf(index)))
+      await until(`the page is that of ${name}`, async () => (await page.title()).startsWith(name))
+    }
+    await press(tab(page, 'People'))
+    await scrollAndPress(button(page, 'Copy my own link'))
+    await page.getByText('Copied.').waitFor()
+    assert.equal(await page.evaluate('navigator.clipboard.readText()'), linkOf(1))
+    await lookAt(page, 'own-device')
+    await page.setViewportSize(smallPhone)
+    await scrollAndPress(button(page, 'Leave the meeting'))
+    await press(button(page, 'Forget me on this device'))
+    await assertInSight(askForLink(page))
+    assert.deepEqual(await keptKeys(page), [meeting.key(2)])
+
+    await page.goto(withHandle(linkOf(2)))
+    await page.locator('.member').waitFor()
+    await chairs({ type: 'finish' })
+    await page.getByRole('link', { name: 'Read the minutes' }).waitFor()
+    await button(page, 'Copy my own link').waitFor()
+    await lookAt(page, 'own-device-finished')
+    await scrollAndPress(button(page, 'Forget me on this device'))
+    await assertInSight(askForLink(page))
+    assert.deepEqual(await keptKeys(page), [])
+  })
+
+  test('a meeting without rules offers the same on leaving it', async (t) => {
+    const meeting = await createMeetingFixture(served.sql, served.plenum, 1)
+    const page = await visit(t, browser, served.plenum, meeting, 0, { mayComplain })
+    await press(button(page, 'Leave the meeting'))
+    await button(page, 'Copy my own link').waitFor()
+    await lookAt(page, 'own-device-leaving')
+    await press(page.getByRole('dialog').getByRole('button', { name: /^Leave/ }))
+    await assertInSight(button(page, 'Enter again'), button(page, 'Copy my own link'))
+    await lookAt(page, 'own-device-left')
+    await press(button(page, 'Forget me on this device'))
+    await assertInSight(askForLink(page))
+  })
+
+  test('has a handle below a proxy’s prefix too, where forms work and Done deletes the cookie', async (t) => {
+    const port = await freePort()
+    const [listen, base] = [`127.0.0.1:${port}`, `http://127.0.0.1:${port}/club`]
+    const club = await openAssociation(t, ['-publicurl', base])
+    const proxy = createServer((asked, answer) => {
+      if (!asked.url.startsWith('/club/')) return void answer.writeHead(502).end()
+      const { method, headers } = asked
+      const passed = request(club.origin + asked.url.slice('/club'.length), { method, headers }, (got) =>
+        got.pipe(answer.writeHead(got.statusCode, got.headers)),
+      )
+      asked.pipe(passed.on('error', () => answer.destroy()))
+    }).listen(port, '127.0.0.1')
+    await once(proxy, 'listening')
+    after(() => proxy.close().closeAllConnections())
+    const [ada] = await club.addMembers([{ name: 'Ada Müller', email: 'ada@example.org' }])
+    const vote = await makeLongVote(club, { chair: ada })
+    const [home, path] = [await homeOf(club, ada), await vote.pathOf(ada)]
+    const page = await openPage(t, browser, { listen, url: (below) => base + below }, home, { mayComplain })
+    assert.equal(page.url(), base + withHandle(home))
+    await press(button(page, 'Read and vote'))
+    await radio(page, 'Yes').waitFor()
+    assert.equal(page.url().split('#')[0], `${base}${withHandle(path)}/vote`)
+
+    await page.goto(`${base}${path}/vote#code`)
+    await press(radio(page, 'Yes'))
+    await press(button(page, /^Review/))
+    await press(button(page, 'Send my vote'))
+    await press(button(page, /^Done/))
+    await page.waitForURL(`${base}/join`)
+    assert.deepEqual(await keptKeys(page), [home.slice(-54)])
+  })
+})

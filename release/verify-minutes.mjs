@@ -35,7 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 8)
+  if (Number(format) > 9)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -50,6 +50,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const has = (field) => passings.some((one) => one[field] !== undefined)
     const isSixth = has('hadNoSeat') || (has('runOff') && has('heldIn'))
     const least = Math.max(
+      postalCountOf(facts.long)?.isEncrypted ? 9 : 1,
       minutes.notes.some(hasWording) ? 8 : 1,
       minutes.notes.some((note) => 'restated' in note || 'poll' in note) ? 7 : 1,
       isSixth ? 6 : 1,
@@ -611,9 +612,12 @@ function checkPost(long, poll, of) {
   need(!post === !long.terms.byPost, `${of}the postal ballots are missing, or the terms allow none`)
   if (!post) return 0
   const wrong = `${of}the postal ballots do not fit the envelopes and the totals`
-  const { totals, rankings, invalid = 0 } = post
-  need(isRanked(decision.election) ? rankings && !totals : totals && !rankings, wrong)
-  const [papers, envelopes] = [totals?.papers ?? rankings.length, postalCountOf(long)?.envelopes]
+  const { totals, rankings, encrypted, invalid = 0 } = post
+  const { envelopes, isEncrypted } = postalCountOf(long) ?? {}
+  const hasMarks = isRanked(decision.election) ? rankings && !totals : totals && !rankings
+  const hasOnlyNumber = Number.isSafeInteger(encrypted) && encrypted >= 0 && !totals && !rankings
+  need(isEncrypted ? hasOnlyNumber : hasMarks && encrypted === undefined, wrong)
+  const papers = encrypted ?? totals?.papers ?? rankings.length
   need(envelopes === long.voted.onPaper && invalid >= 0 && papers + invalid <= envelopes, wrong)
   need(voted.members - papers === long.voted.members - envelopes, wrong)
   if (totals) {
@@ -630,18 +634,22 @@ function checkPost(long, poll, of) {
   return papers
 }
 
-/** What rests on those who counted the postal ballots. Of rankings it gives the first preferences. */
-function postalLimit({ enteredBy, by, envelopes }, { question, answers, totals: { post } }) {
-  const { totals, rankings, invalid = 0 } = post
+/** Of rankings it gives the first preferences. */
+function postalFigures(answers, { totals, rankings, encrypted }) {
+  if (encrypted !== undefined) return `${encrypted} encrypted into the ballot box`
   const tally = totals?.tally ?? sums(answers, rankings, 1)
   const figures = answers.map((answer, n) => {
     const against = totals?.against?.[n]
     return `${quoted(answer)} ${tally[n]}${against ? ` (${against} against)` : ''}`
   })
-  const blank = totals?.blank ?? rankings.filter(isBlank).length
+  return `${figures.join(', ')}, blank ${totals?.blank ?? rankings.filter(isBlank).length}`
+}
+
+/** What rests on those who counted the postal ballots. */
+function postalLimit({ enteredBy, by, envelopes }, { question, answers, totals: { post } }) {
   return (
     `Not proven, as they rest on those who counted (entered by ${quoted(enteredBy)}, confirmed by ${quoted(by)}): ` +
-    `in ${quoted(question)} the postal ballots of ${envelopes} envelopes: ${figures.join(', ')}, blank ${blank}, invalid ${invalid}`
+    `in ${quoted(question)} the postal ballots of ${envelopes} envelopes: ${postalFigures(answers, post)}, invalid ${post.invalid ?? 0}`
   )
 }
 

@@ -4,7 +4,7 @@ import { curve } from './curve.ts'
 import { demand, paired } from './fault.ts'
 import { type Group, pairText, sumOf } from './group.ts'
 import { compact, hexHash, trackerOf } from './hashes.ts'
-import { encrypted, type Keyed, proveKnowledge, proveOneOf, randomBelow } from './prove.ts'
+import { encrypted, type Keyed, proveKnowledge, proveOneOf, type Random, randomBelow } from './prove.ts'
 import { paced, type Progress, stepwise, type Work } from './work.ts'
 import { written } from './written.ts'
 
@@ -54,21 +54,21 @@ function numbersOf(
 /** Encrypts any numbers. The proofs hold only if the question allows them. */
 export function* answerOf(voter: Voter, question: Summed | Ranked, numbers: readonly number[]): Work<object> {
   if (!('type' in question)) return yield* marksOf(voter, question, numbers)
-  const { group, key, name } = voter
+  const { group, key, name, random } = voter
   demand(group.ranked, 'the group has no rankings')
-  const secret = randomBelow(group.order)
+  const secret = randomBelow(group.order, random)
   const choices = encrypted(voter, group.ranked.embed(numbers), secret)
   yield
   return {
     choices,
-    proof: proveKnowledge(group, `raweg|${name}|${key.toString()},${pairText(choices)}`, secret),
+    proof: proveKnowledge(group, `raweg|${name}|${key.toString()},${pairText(choices)}`, secret, random),
   }
 }
 
 function* marksOf(voter: Voter, { blank, min, max }: Summed, numbers: readonly number[]): Work<object> {
-  const { group, name } = voter
+  const { group, name, random } = voter
   const marks = yield* stepwise(numbers, (plain) => {
-    const opening = { plain, secret: randomBelow(group.order) }
+    const opening = { plain, secret: randomBelow(group.order, random) }
     const choice = encrypted(voter, group.generator.secretPower(BigInt(plain)), opening.secret)
     const claims = [0, 1].map((number) => [opening, number] as const)
     return { opening, choice, proofs: proveOneOf(voter, `prove|${name}|${pairText(choice)}`, claims) }
@@ -97,9 +97,9 @@ function* marksOf(voter: Voter, { blank, min, max }: Summed, numbers: readonly n
   }
 }
 
-export function signedBallot(group: Group, secret: bigint, unsigned: object): object {
+export function signedBallot(group: Group, secret: bigint, unsigned: object, random?: Random): object {
   const hash = compact(hexHash(written(unsigned)))
-  return { ...unsigned, signature: { hash, proof: proveKnowledge(group, `sig|${hash}`, secret) } }
+  return { ...unsigned, signature: { hash, proof: proveKnowledge(group, `sig|${hash}`, secret, random) } }
 }
 
 /**
@@ -112,7 +112,8 @@ export async function makeBallot(
     election,
     credential,
     choices,
-  }: Readonly<{ election: string; credential: string; choices: readonly Choice[] }>,
+    random,
+  }: Readonly<{ election: string; credential: string; choices: readonly Choice[]; random?: Random }>,
   progress?: Progress,
   group: Group = curve,
 ): Promise<{ ballot: string; tracker: string }> {
@@ -124,7 +125,7 @@ export async function makeBallot(
   )
   const [fingerprint, secret] = [compact(hexHash(election)), secretOf(group, uuid, credential)]
   const own = group.generator.secretPower(secret).toString()
-  const voter = { group, key, name: `${fingerprint}|${own}` }
+  const voter = { group, key, random, name: `${fingerprint}|${own}` }
   function* answerAll(): Work<object[]> {
     const answers = []
     for (const [question, numbers] of asked) answers.push(yield* answerOf(voter, question, numbers))
@@ -132,13 +133,7 @@ export async function makeBallot(
   }
   const steps = asked.reduce((sum, [question, { length }]) => sum + ('type' in question ? 1 : length), 0)
   const answers = await paced(answerAll(), steps, progress)
-  const ballot = written(
-    signedBallot(group, secret, {
-      election_uuid: uuid,
-      election_hash: fingerprint,
-      credential: own,
-      answers,
-    }),
-  )
+  const unsigned = { election_uuid: uuid, election_hash: fingerprint, credential: own, answers }
+  const ballot = written(signedBallot(group, secret, unsigned, random))
   return { ballot, tracker: trackerOf(ballot) }
 }

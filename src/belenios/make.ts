@@ -14,6 +14,7 @@ export {
   makeTally,
   soundDecryptions,
 } from './make-count.ts'
+export { makePostalBallot } from './make-postal.ts'
 export { makeCredentials, makeSetup, makeTrusteeKey } from './make-setup.ts'
 export { checkSecondProofs, checkSignature, makeSecondProofs, makeStatement } from './signed/make.ts'
 export type { Place } from './trustees.ts'

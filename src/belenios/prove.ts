@@ -6,9 +6,11 @@ import type { Proof } from './shapes.ts'
 
 // The making of the proofs that proofs.ts checks.
 
+export type Random = (length: number) => Uint8Array
+
 /** The spare bytes make the bias of the remainder negligible. */
-export const randomBelow = (limit: bigint): bigint =>
-  bytesToNumberBE(randomBytes(Math.ceil(limit.toString(16).length / 2) + 16)) % limit
+export const randomBelow = (limit: bigint, random: Random = randomBytes): bigint =>
+  bytesToNumberBE(random(Math.ceil(limit.toString(16).length / 2) + 16)) % limit
 
 export const proofOf = ({ order }: Group, nonce: bigint, secret: bigint, challenge: bigint): Proof => ({
   challenge,
@@ -16,8 +18,8 @@ export const proofOf = ({ order }: Group, nonce: bigint, secret: bigint, challen
 })
 
 /** Proves that its maker knows `secret`. `prefix` binds the proof to its place, which makes it a signature. */
-export function proveKnowledge(group: Group, prefix: string, secret: bigint): Proof {
-  const nonce = randomBelow(group.order)
+export function proveKnowledge(group: Group, prefix: string, secret: bigint, random?: Random): Proof {
+  const nonce = randomBelow(group.order, random)
   const committed = group.generator.secretPower(nonce).toString()
   return proofOf(group, nonce, secret, challengeOf(group, `${prefix}|${committed}`))
 }
@@ -28,7 +30,7 @@ export function provenKeyOf(group: Group, secret: bigint): { pok: Proof; public_
   return { pok: proveKnowledge(group, `pok|${group.name}|${key.toString()}`, secret), public_key: key }
 }
 
-export type Keyed = Readonly<{ group: Group; key: Element }>
+export type Keyed = Readonly<{ group: Group; key: Element; random?: Random | undefined }>
 
 export const encrypted = ({ group, key }: Keyed, plain: Element, secret: bigint): Ciphertext => ({
   alpha: group.generator.secretPower(secret),
@@ -43,7 +45,7 @@ export type Opening = Readonly<{ plain: number; secret: bigint }>
  * that only the generator and the key are raised, and a true claim takes the same steps as a false one.
  */
 export function proveOneOf(
-  { group, key }: Keyed,
+  { group, key, random }: Keyed,
   prefix: string,
   claims: readonly (readonly [Opening, number])[],
 ): Proof[] {
@@ -51,8 +53,8 @@ export function proveOneOf(
   const drawn = claims.map(([{ plain, secret }, number]) => ({
     secret,
     distance: BigInt(plain - number),
-    nonce: randomBelow(order),
-    challenge: randomBelow(order),
+    nonce: randomBelow(order, random),
+    challenge: randomBelow(order, random),
   }))
   const committed = drawn.flatMap(({ distance, nonce, challenge }) => [
     generator.secretPower(nonce),

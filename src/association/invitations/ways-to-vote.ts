@@ -38,7 +38,7 @@ export function waysToVote(notice: Notice, vote: LongVote, holder: Holder, enclo
   const times = timesOf(notice, vote, form !== null || ballot !== null)
   if (ballot) {
     const steps = [l('step.mark'), l('step.seal'), l('step.sign'), withAddress('step.send', notice)]
-    const remarks = [l('fewByPost'), ...(ballot.hasWithdrawn ? [l('keepsWithdrawn')] : [])]
+    const remarks = [l('countedByHand'), ...(ballot.hasWithdrawn ? [l('keepsWithdrawn')] : [])]
     return markup`${times}<ol>${steps.map((step) => markup`<li>${step}</li>`)}</ol>${paragraphs([remarks.join(' '), l('orOnline')])}`
   }
   const openness = vote.terms.names === 'shown' ? ` ${l('notSecret')}` : ''

@@ -284,8 +284,16 @@ export const incidentKinds = {
   postEntered: kind<By & { version: number }>({}),
   slipsChanged: kind<Reasoned & { added: number; removed: number }>({}),
   // `by` has confirmed it. `isLinkSeen`: one of the two was in charge, and an organiser has seen their link.
+  // `isEncrypted`: the archive has a ballot for each envelope.
   postCounted: kind<
-    By & { enteredBy: string; envelopes: number; setAside: number; isLinkSeen?: true; witness?: string }
+    By & {
+      enteredBy: string
+      envelopes: number
+      setAside: number
+      isEncrypted?: true
+      isLinkSeen?: true
+      witness?: string
+    }
   >({}),
   fewBallots: kind<{ ballots: number; least: number }>({ shown: 'all', holds: true }),
   held: kind<object>({ mailed: ['chairs'] }),

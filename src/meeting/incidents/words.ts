@@ -58,6 +58,7 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
   ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
   ('hasOtherEntry' in incident ? ` ${wording.t('struck.otherEntry')}` : '') +
   ('witness' in incident ? ` ${wording.t('postCounted.witness', { witness: incident.witness })}` : '') +
+  ('isEncrypted' in incident ? ` ${wording.t('postCounted.encrypted', valuesOf(incident, wording))}` : '') +
   ('isLinkSeen' in incident ? ` ${wording.t('postCounted.linkSeen')}` : '') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 

@@ -5,6 +5,8 @@ import { inShares } from '../../counting/shares.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
 import { takePostalCount } from './secret/postal-store.ts'
+import { readIncidents } from '../incidents/store.ts'
+import { encryptedEnvelopes } from '../minutes/postal.ts'
 import type { ArchiveFacts, LongFacts } from '../minutes/facts.ts'
 import type { Roll } from '../model/assembly.ts'
 import { systemLine } from '../model/lines.ts'
@@ -15,7 +17,7 @@ import { isWeighed } from '../voting/needed.ts'
 import { decide } from '../voting/outcome.ts'
 import { ballotsIn, outcomeOf } from '../voting/poll.ts'
 import { ballotsFor, pool, type Pooled, pooledElectorate } from '../voting/pooled.ts'
-import { papersIn } from '../voting/totals.ts'
+import { postalPapersIn } from '../voting/totals.ts'
 import { weightOf } from '../voting/weights.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
@@ -30,7 +32,7 @@ import { inBatches } from '../../db/batches.ts'
 export type Decrypted = Readonly<{
   /** Null if the count was given up. */
   result: Result | null
-  /** Those whose ballots count. */
+  /** Those whose online ballots count. */
   voters: readonly MemberId[]
   /** The shares of one unit of weight, in millionths; null if each ballot counts once. */
   perPaper: bigint | null
@@ -113,13 +115,14 @@ async function countSecret(counting: Counting, secret: Decrypted): Promise<void>
   for (const asked of vote.questions)
     questions.push({ ...(await readLedger(tx, { ...vote, perPaper }, asked, roll)), item: asked.item })
   const weights = voters.map((member) => weightOf(roll, member))
-  const cast = perPaper === null ? voters.length : Number(sum(weights) / perPaper)
+  const inArchive = encryptedEnvelopes({ incidents: await readIncidents(tx, vote.meeting, 'postCounted') })
+  const cast = perPaper === null ? voters.length + inArchive : Number(sum(weights) / perPaper)
   const papers = post?.counts.map(({ item: _item, ...count }) => count) ?? []
-  const totals = result && totalsIn(questions, result, cast, papers)
+  const totals = result && totalsIn(questions, result, cast, { posts: papers, inArchive })
   for (const [n, question] of questions.entries()) {
     const id = await storePoll(counting, question)
     // Postal voters weigh the same, so it does not matter whose papers were valid.
-    const ofPapers = byPost.slice(0, papersIn(papers[n])).map((member) => weightOf(roll, member))
+    const ofPapers = byPost.slice(0, postalPapersIn(papers[n])).map((member) => weightOf(roll, member))
     const voted = turnoutOf(question, [...weights, ...ofPapers])
     if (totals) await countTotals(counting, { ...question, id }, { voted, ...totals[n] })
     else await abortQuestion(counting, id)

@@ -305,6 +305,7 @@ export const formats = [
   'plenum-minutes-6',
   'plenum-minutes-7',
   'plenum-minutes-8',
+  'plenum-minutes-9',
 ] as const
 
 /**

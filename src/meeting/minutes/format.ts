@@ -1,5 +1,6 @@
 import type { Happening } from '../incidents/kinds.ts'
 import type { MinutesFacts, Note } from './facts.ts'
+import { encryptedEnvelopes } from './postal.ts'
 import { isWriteUp } from './versions.ts'
 
 /** A verifier of the fourth format would find other successors. */
@@ -20,6 +21,8 @@ export function fileFormat(
   { format, long }: Pick<MinutesFacts, 'format'> & { long?: { incidents: readonly Happening[] } },
   notes: readonly Pick<Note, 'kind' | 'incident' | 'restated' | 'poll'>[],
 ): MinutesFacts['format'] {
+  // Older verifiers would miss the postal totals, and call the result wrong.
+  if (long && encryptedEnvelopes(long) > 0) return 'plenum-minutes-9'
   // Older verifiers would call these notes damaged.
   if (notes.some(({ restated }) => restated?.some(({ field }) => field === 'wording')))
     return 'plenum-minutes-8'

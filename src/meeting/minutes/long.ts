@@ -6,7 +6,7 @@ import { entitledIn, isWeighed } from '../voting/needed.ts'
 import type { Ballot, Electorate } from '../voting/outcome.ts'
 import { ballotsFor, pooledElectorate } from '../voting/pooled.ts'
 import { lotsIn } from '../voting/ranks.ts'
-import { papersIn } from '../voting/totals.ts'
+import { postalPapersIn } from '../voting/totals.ts'
 import { leastTurnout } from '../voting/turnout.ts'
 import type { LongFacts, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
@@ -29,7 +29,7 @@ export function faultOfWritten(
     (mode === 'secret') !== (terms.names === 'secret')
   )
     return 'its votes are not shown as the terms of the vote say'
-  if (totals && totals.voted.members - papersIn(totals.post) < (terms.leastBallots ?? 0))
+  if (totals && totals.voted.members - postalPapersIn(totals.post) < (terms.leastBallots ?? 0))
     return 'it was counted with fewer ballots than the terms demand'
   const inClass = census.class && new Set(census.class.members)
   const { presiding } = census

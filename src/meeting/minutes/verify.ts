@@ -30,8 +30,8 @@ const noteFields = { name: v.string(), text: v.string(), added: v.string(), key:
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({
-    // The seventh and eighth formats differ only in their notes.
-    format: v.pipe(format, v.notValues(['plenum-minutes-7', 'plenum-minutes-8'])),
+    // Only a whole file has a later format than the sixth.
+    format: v.pipe(format, v.notValues(['plenum-minutes-7', 'plenum-minutes-8', 'plenum-minutes-9'])),
     meeting: v.looseObject({ id }),
     version: v.pipe(id, v.minValue(1)),
     previous: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))),

@@ -141,3 +141,6 @@ export const isSecretBallot = (terms: { mode?: unknown; manner?: unknown } | nul
   terms?.mode === 'secret' || terms?.manner === 'paper'
 
 export type { Purpose } from './words.ts'
+
+/** A question's postal ballots. If they went into the ballot box, `encrypted` is the number of valid papers, and their marks are unknown. */
+export type PostalCount = NamelessCount & { encrypted?: number }

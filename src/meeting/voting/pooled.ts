@@ -5,7 +5,7 @@ import { sum } from '../../counting/decimal.ts'
 import type { Sums, Weighted } from '../../counting/method.ts'
 import { type Decimal, inShares, millionths } from '../../counting/shares.ts'
 import type { Choice, Marks } from '../assembly/data.ts'
-import type { NamelessCount } from './data.ts'
+import type { PostalCount } from './data.ts'
 import { type Asked, isChoice, layoutOf, methodOf } from './method.ts'
 import { entitledIn } from './needed.ts'
 import { type Ballot, type Deciding, type Electorate, sharesEntitled } from './outcome.ts'
@@ -23,8 +23,8 @@ export type Pooled = {
   rankings?: { ranks: Marks; papers: number; shares?: Decimal }[]
   /** Decrypted rankings that nobody could have cast. They count for nothing. */
   unread?: number
-  /** The postal ballots, as they were entered. All of the above include them, but for the invalid ones. */
-  post?: NamelessCount
+  /** The postal ballots. All of the above include them, but for the invalid ones. */
+  post?: PostalCount
 }
 
 function amountsOf<Amount>(

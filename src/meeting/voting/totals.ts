@@ -2,7 +2,7 @@
 
 import type { Choice, Outcome } from '../assembly/data.ts'
 import { type Asked, isChoice } from './method.ts'
-import type { Count, NamelessCount, Totals, HallSums } from './data.ts'
+import type { Count, NamelessCount, PostalCount, Totals, HallSums } from './data.ts'
 import { isRanked } from './ranks.ts'
 
 const times = <One>(count: number, one: () => One): One[] => Array.from({ length: count }, one)
@@ -10,6 +10,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) =>
 
 export const papersIn = ({ votes, totals, rankings }: Count = {}): number =>
   votes?.length ?? totals?.papers ?? rankings?.length ?? 0
+
+export const postalPapersIn = (post: PostalCount | undefined): number => post?.encrypted ?? papersIn(post)
 
 /** Deals the marks out to the papers in turn. If any papers give these totals, then so do these. */
 function dealMarks({ papers, tally, against = [], blank }: Totals): number[][] {

@@ -124,7 +124,7 @@ test('postal ballot papers are alike for everybody, whenever they are printed', 
   )
   assert.match(
     wordsOf(early),
-    /one side only.*small unmarked envelope.*Dear Pat.*reach us by.*Send it to Rowers, 1 Weir.*can show how you voted.*If you do both, the online vote counts.*Pat <i>, No\. 41 · Circular/,
+    /one side only.*small unmarked envelope.*Dear Pat.*reach us by.*Send it to Rowers, 1 Weir.*those who count may be able to tell how you voted.*If you do both, the online vote counts.*Pat <i>, No\. 41 · Circular/,
   )
   assert.doesNotMatch(/class="slip".*?<\/article>/s.exec(early)![0], /class="code"|<svg/)
 

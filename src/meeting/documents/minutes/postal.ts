@@ -2,7 +2,7 @@ import type { MinutesPoll } from '../../minutes/facts.ts'
 import type { HallSums } from '../../voting/data.ts'
 import { countChoices } from '../../voting/method.ts'
 import { minVoters } from '../../voting/secrecy.ts'
-import { namelessOf } from '../../voting/totals.ts'
+import { namelessOf, postalPapersIn } from '../../voting/totals.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** A question's postal ballots as a part of its outcome. As in the hall, the figures of a few are not printed. */
@@ -25,11 +25,11 @@ export function postalSums({ answers, decision, totals, tally }: MinutesPoll): H
 }
 
 export function postalTexts(poll: MinutesPoll, t: MinutesTexts): string[] {
-  const sums = postalSums(poll)
+  const count = postalPapersIn(poll.totals?.post)
   const { invalid } = poll.totals?.post ?? {}
   return [
-    ...(sums ? [t('long.postalVotes', { count: sums.cast })] : []),
+    ...(count > 0 ? [t('long.postalVotes', { count })] : []),
     ...(invalid ? [t('hall.invalid', { count: invalid })] : []),
-    ...(sums?.isHidden ? [t('hall.hidden')] : []),
+    ...(count > 0 && count < minVoters ? [t('hall.hidden')] : []),
   ]
 }

@@ -4,7 +4,7 @@
 import type { Signatures } from '../../../belenios/signed/statements.ts'
 import type { Proposal } from '../../../belenios/signed/teller.ts'
 import type { MemberId } from '../../model/member.ts'
-import type { NamelessCount } from '../../voting/data.ts'
+import type { PostalCount } from '../../voting/data.ts'
 
 /** Who holds the key. The server's part is always needed; of the tellers, any `threshold`. */
 export type KeyPlan = { holders: 'server' } | { holders: 'tellers'; tellers: MemberId[]; threshold: number }
@@ -124,7 +124,7 @@ export const slipsToOpen = <Slip extends { hasVotedOnline: boolean }>(slips: rea
   slips.filter(({ hasVotedOnline }) => !hasVotedOnline)
 
 /** The postal ballots on one question. */
-export type PostalEntry = NamelessCount & { item: number }
+export type PostalEntry = PostalCount & { item: number }
 
 /** `DeskData.post`, while the vote waits for the count of its postal ballots. */
 export type DeskPost = {
@@ -191,6 +191,8 @@ export type TellerData = ElectionHead & {
   turn: TellerTurn | null
   /** Whether a backup has been restored, so that the server may have forgotten a count. */
   isRestored: boolean
+  /** How many of the archive's ballots the server has made from postal papers. */
+  postalBallots: number
   /** The hash of the archive's tally, once there is one. */
   tallyEvent: string | null
 }

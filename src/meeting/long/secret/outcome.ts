@@ -7,12 +7,13 @@ import { harmless, printable } from '../../../edge/text/printable.ts'
 import type { Finding, Findings } from '../../minutes/check-file.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
-import type { NamelessCount } from '../../voting/data.ts'
+import { encryptedEnvelopes, fitsEnvelopes } from '../../minutes/postal.ts'
+import type { PostalCount } from '../../voting/data.ts'
 import { isWeighed } from '../../voting/needed.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
-import { isNamelessCount, namelessOf, papersIn } from '../../voting/totals.ts'
+import { namelessOf, postalPapersIn } from '../../voting/totals.ts'
 import { serves } from './data.ts'
-import { type Pile, pilesIn } from './papers.ts'
+import { type Pile, pilesIn, withoutBlanks } from './papers.ts'
 import { type Asked, electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import { faultOfVoters, hasSignedWords, unitOf, unsignedBase, votersIn } from './result-inputs.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
@@ -22,17 +23,22 @@ type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
 /** The version of Belenios' format in which elections are written. */
 export const formatVersion = 1
 
-/** The totals of each question. `weight` is that of all ballots that count, and `posts` has each question's postal ballots. */
+/** Each question's postal ballots, and the number of envelopes for which the archive has a ballot. */
+type Post = Readonly<{ posts: readonly (PostalCount | undefined)[]; inArchive: number }>
+
+/** The totals of each question. `weight` is that of all ballots that count. */
 export const totalsIn = (
   questions: readonly Put[],
   result: Result,
   weight: number,
-  posts: readonly (NamelessCount | undefined)[],
+  { posts, inArchive }: Post,
 ): Omit<Pooled, 'voted'>[] =>
   pilesIn(questions, result, weight).map((piles, n) => {
     const [asked, post] = [questions[n] as Put, posts[n]]
     const papers = namelessOf(asked, post).map((choice): Pile => ({ choice, times: 1 }))
-    const ballots = [...piles, ...papers].map(({ choice, times }) => ({
+    // An invalid or missing paper was encrypted as a blank one.
+    const valid = withoutBlanks(piles, inArchive - (post?.encrypted ?? 0))
+    const ballots = [...valid, ...papers].map(({ choice, times }) => ({
       ...{ choice, papers: BigInt(times) },
       weight: BigInt(times) * unitOf(asked.census),
     }))
@@ -51,7 +57,9 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted, setup: Prov
   if (!isSame(thresholds, [[1, 1], ...(threshold > 0 ? [[threshold, tellers.length]] : [])]))
     return ["The archive's key is not held as the minutes say"]
   const envelopes = long.terms.byPost ? long.voted.onPaper : 0
-  if (ballots !== long.voted.members - envelopes || credentials < votersIn(facts))
+  const inArchive = encryptedEnvelopes(long)
+  const online = ballots - inArchive
+  if (online !== long.voted.members - envelopes || credentials < votersIn(facts))
     return ["The archive's ballots or credentials are not as many as the minutes say"]
   const questions = polls.flatMap(({ item, question, answers, decision }) =>
     decision ? [{ ...decision, item: item ?? 0, question, answers }] : [],
@@ -63,14 +71,14 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted, setup: Prov
   const posts = polls.map(({ totals }) => totals?.post)
   const arePapers = questions.every((asked, n) => {
     const post = posts[n]
-    return !post || (long.terms.byPost && isNamelessCount(asked, post, envelopes))
+    return !post || (long.terms.byPost && fitsEnvelopes(long, asked, post))
   })
   if (!arePapers) return ['The postal ballots are not allowed, or cannot come from so many envelopes']
-  const totals = result && totalsIn(questions, result, Number(weight), posts)
+  const totals = result && totalsIn(questions, result, Number(weight), { posts, inArchive })
   return polls.flatMap(({ question, totals: stated }, n) =>
     isSame(
       stated ? { ...stated, voted: stated.voted.members } : null,
-      totals && { ...totals[n], voted: ballots + papersIn(posts[n]) },
+      totals && { ...totals[n], voted: online + postalPapersIn(posts[n]) },
     )
       ? []
       : [`${printable(question)}: its totals are not the result of the archive`],

@@ -20,6 +20,19 @@ export function pilesIn(questions: readonly Asked[], result: Result, cast: numbe
   return questions.map((asked) => pilesOf(asked, rest.splice(0, partsOf(asked).length), cast))
 }
 
+const isBlank = (choice: Read): boolean =>
+  choice === null || (typeof choice === 'object' && choice.every((mark) => mark === 0))
+
+/** Takes up to `count` blank papers away. */
+export function withoutBlanks(piles: readonly Pile[], count: number): Pile[] {
+  let left = count
+  return piles.flatMap(({ choice, times }) => {
+    const taken = isBlank(choice) ? Math.min(left, times) : 0
+    left -= taken
+    return taken < times ? [{ choice, times: times - taken }] : []
+  })
+}
+
 function pilesOf(asked: Asked, parts: Result, cast: number): Pile[] {
   const { answers, election } = asked
   if (isRanked(election?.method))

@@ -15,6 +15,7 @@ import { findOwnMember } from '../../store/clerks.ts'
 import { recordAct } from '../../store/officers-acts.ts'
 import { hasBallot } from '../../store/turnout.ts'
 import { changeOfCount } from '../../voting/count-change.ts'
+import { minVoters } from '../../voting/data.ts'
 import { namelessCount } from '../../voting/nameless-count.ts'
 import { papersIn } from '../../voting/totals.ts'
 import { closingUnlessHeld, isWaitingForPost } from '../phases.ts'
@@ -23,6 +24,7 @@ import { accepted, Refused, refused } from '../refused.ts'
 import { isStanding } from '../standing-officers.ts'
 import { takeStep } from '../steps.ts'
 import type { DeskPost, PostalEntry } from './data.ts'
+import { encryptPost } from './postal-box.ts'
 import { type Post, readPost } from './postal-store.ts'
 
 export function requireWaitingForPost(vote: Vote): void {
@@ -196,11 +198,14 @@ export async function confirmPostalCount(
   const isOwn = await isOwnEntry(tx, vote, post, by)
   const refusal = isOwn && (await ownCountRefusal(tx, vote, by))
   if (refusal) throw refusal
+  const isFew = entry.envelopes > 0 && entry.envelopes < minVoters
+  if (isFew) await encryptPost(tx, vote, post.opened, entry.counts)
   await tx`update plenum.postal_count set is_confirmed = true where meeting_id = ${meeting}`
   await recordIncident(tx, meeting, {
     type: 'postCounted',
     envelopes: entry.envelopes,
     setAside,
+    ...(isFew && { isEncrypted: true }),
     enteredBy: entry.by,
     ...(witness && { witness }),
     by: isOwn ? entry.by : by.name,

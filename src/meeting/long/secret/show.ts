@@ -19,7 +19,7 @@ export async function showToMember(
 ): Promise<MemberElection> {
   const [own] = await sql<Pick<MemberElection, 'election' | 'credential' | 'cast' | 'hasVoted'>[]>`
     select e.description election, c.secret credential, c.ballots > 0 "hasVoted",
-      case when code is not null then json_build_object('code', code, 'at', ${instantOf(sql, sql`cast_at`)}) end "cast"
+      case when code is not null and c.ballots > 0 then json_build_object('code', code, 'at', ${instantOf(sql, sql`cast_at`)}) end "cast"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${meeting} and c.member_id = ${member}`
   const canVote =

@@ -4,6 +4,7 @@ import type { ISql, TransactionSql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import type { Retry } from '../../../db/contention.ts'
 import { readIncidents, recordIncident } from '../../incidents/store.ts'
+import { encryptedEnvelopes } from '../../minutes/postal.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -30,6 +31,7 @@ export type Seat = Readonly<{
   exchange: Exchange
   signed: ToSign
   isRestored: boolean
+  postalBallots: number
 }>
 
 /** Each is set by the time that a step needs it. */
@@ -41,10 +43,15 @@ export async function readSeat(sql: ISql, meeting: number, member: MemberId): Pr
   if (!election || !teller) throw refused('notTeller')
   const [signed] = await sql<[ToSign]>`
     select statement, description election, trustee, tally_event "event" from plenum.election where meeting_id = ${meeting}`
-  const isRestored = (await readIncidents(sql, meeting)).some(
-    ({ type }) => type === 'restored' || type === 'restoredDraft',
-  )
-  return { election, teller, exchange: await readExchange(sql, meeting), signed, isRestored }
+  const incidents = await readIncidents(sql, meeting)
+  return {
+    election,
+    teller,
+    exchange: await readExchange(sql, meeting),
+    signed,
+    isRestored: incidents.some(({ type }) => type === 'restored' || type === 'restoredDraft'),
+    postalBallots: encryptedEnvelopes({ incidents }),
+  }
 }
 
 async function turnFor({ election, teller, exchange, signed }: Seat): Promise<TellerTurn | null> {
@@ -70,6 +77,7 @@ export async function showTeller(
     certificate: exchange.certificate[teller.place - 1] || null,
     turn: await turnFor(seat),
     isRestored: seat.isRestored,
+    postalBallots: seat.postalBallots,
     tallyEvent: seat.signed.event,
   }
 }

@@ -48,11 +48,13 @@ async function play(place: number): Promise<void> {
   const questions = [election('Board', names, method, seats)]
   const people = await makeElection(club, { chair, questions, terms: { byPost: true } })
   const { vote } = people
+  // Every other round of the methods has few envelopes, or none.
+  const postalRate = Math.floor(place / 5) % 2 === 0 ? 0.3 : 0.9
   const ways = members.map((id) => ({
     id,
     online: random.chance(0.35) ? mark(random) : null,
-    posted: random.chance(0.55) ? mark(random) : null,
-    isSpoilt: random.chance(0.15),
+    posted: random.chance(postalRate) ? mark(random) : null,
+    isSpoilt: random.chance(0.25),
   }))
   for (const { id, online } of ways) if (online) await people.cast(id, online)
   const struck = random.chance(0.3) ? ways.findLast(({ online, posted }) => posted && !online) : undefined
@@ -64,7 +66,9 @@ async function play(place: number): Promise<void> {
   await vote.reaches('collecting')
   await vote.desk('slips', { add: ways.flatMap(({ id, posted }) => (posted ? id : [])) })
   if (struck) await vote.desk('elector', { member: struck.id, entitled: false, reason: 'Has left' })
-  const version = await enterPost(vote, [], countOf(method, byPost, opened.length - byPost.length))
+  // A paper that does not count is entered as invalid, or is missing.
+  const invalid = random.chance(0.7) ? opened.length - byPost.length : 0
+  const version = await enterPost(vote, [], countOf(method, byPost, invalid))
   assert.equal((await vote.as(chair, 'postconfirm', { version })).status, 200)
   await vote.reaches('over')
 
@@ -92,7 +96,13 @@ async function play(place: number): Promise<void> {
   assert.equal(status, 0, texts.join('\n'))
   const { text: proofs } = await vote.minutes('election.proofs.json')
   const verdict = await verifyArchive(await people.archive(), { ...nothingKept, proofs })
-  assert.equal(verdict.counted.ballots, online.length)
+  const encrypted = opened.length < 5 ? opened.length : 0
+  assert.equal(verdict.counted.ballots, online.length + encrypted)
+  if (encrypted > 0)
+    assert.deepEqual(json.facts.polls[0].totals.post, {
+      encrypted: byPost.length,
+      ...(invalid && { invalid }),
+    })
   const findings = withArchive(await checkFile({ json, text: JSON.stringify(json) }, nothingKept), verdict)
   assert.deepEqual(
     findings.filter(({ ok }) => ok === false),

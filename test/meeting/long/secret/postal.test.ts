@@ -126,6 +126,68 @@ test('postal ballots turn an election, and each document and verifier says what 
   })
 })
 
+test('a few postal ballots are encrypted into the box, and no outlet has their totals', async () => {
+  const asked = [...questions, motion('Buy?')]
+  const people = await make({ questions: asked }, { leastBallots: 3 })
+  const { vote } = people
+  await people.cast(ada, [1, 0], 0)
+  await people.cast(bo, [0, 1], 1)
+  await people.cast(cy, [0, 0], 0)
+  await mails()
+  const version = await enterPost(vote, [di, flo], totals([0, 2]), { ...totals([0, 1, 0]), invalid: 1 })
+  assert.equal(await asChair(vote, 'postconfirm', { version }), 'ok')
+  await vote.reaches('over')
+
+  const { json } = await vote.minutes()
+  assert.deepEqual(
+    json.facts.polls.map(({ totals, decision: { outcome } }) => [
+      totals.post,
+      totals.voted.members,
+      outcome.tally,
+      outcome.blank,
+    ]),
+    [
+      [{ encrypted: 2 }, 5, [1, 3], 1],
+      [{ encrypted: 1, invalid: 1 }, 4, [2, 2, 0], 0],
+    ],
+  )
+  assert.deepEqual([json.format, json.facts.long.voted], ['plenum-minutes-9', { members: 5, onPaper: 2 }])
+  const { text: proofs } = await vote.minutes('election.proofs.json')
+  const verdict = await verifyArchive(await people.archive(), { code: null, digest: null, key: null, proofs })
+  assert.deepEqual(verdict.counted.result, [
+    [1n, 1n, 3n],
+    [1n, 2n, 2n, 0n],
+  ])
+
+  const full = await textOf(vote)
+  assert.match(full, /These 2 ballots rest on the word of those who counted/)
+  assert.match(full, /2 of the votes came by post\. Few people voted on paper, so only the sum/)
+  const sent = await mails()
+  assert.match(sent, /^di@example.org: .*Your postal ballot was put into the count/m)
+  const { status, texts } = await verifyBoth(json)
+  assert.equal(status, 0, texts.join('\n'))
+  for (const text of texts)
+    assert.match(text, /rest on those who counted.*2 envelopes: 1 encrypted into the ballot box, invalid 1/)
+
+  const wrongIn = (facts) => withArchive({ facts, checks: [] }, verdict).filter(({ ok }) => ok === false)
+  const forged = (change) =>
+    sealedAgain(json, (facts) => change(Object.assign(facts, { key: signer.sign('').key })))
+  assert.deepEqual(wrongIn(json.facts), [])
+  assert.equal((await verifyBoth(forged(() => {}))).status, 0)
+  for (const change of [
+    ({ polls }) => polls[0].totals.post.encrypted--,
+    ({ polls }) => polls[1].totals.post.invalid++,
+    ({ polls }) => (polls[0].totals.post = totals([0, 2])),
+    ({ long }) => delete long.incidents.find(({ type }) => type === 'postCounted').isEncrypted,
+  ]) {
+    const file = forged(change)
+    assert.equal((await verifyBoth(file)).status, 1, String(change))
+    assert.notDeepEqual(wrongIn(file.facts), [], String(change))
+  }
+  // The five ballots of the archive do not make a minimum of four.
+  assert.equal((await verifyBoth(forged(({ long }) => (long.terms.leastBallots = 4)))).status, 1)
+})
+
 test('belenios-tool accepts the archive of a vote with postal ballots', { skip: noTool }, async () => {
   const people = await make({ group: 'RFC-3526-2048' })
   const { vote } = people
@@ -133,6 +195,7 @@ test('belenios-tool accepts the archive of a vote with postal ballots', { skip: 
   await people.cast(bo, [1, 0])
   await vote.as(ada, 'postconfirm', { version: await enterPost(vote, [flo], totals([0, 1])) })
   await vote.reaches('over')
+  assert.equal((await vote.as(bo, 'codes')).json.codes.length, 2)
   const { status, stderr } = verifiedByTool(uuid, await people.archive())
   assert.equal(status, 0, stderr)
 })
@@ -259,6 +322,39 @@ test('a restore during the postal count holds the vote, which cannot be extended
   assert.deepEqual([phase, actions.includes('extension')], ['interrupted', false])
   assert.equal(await asOrganiser(vote, 'extension', later), 'postOpened')
   await vote.desk('count', { reason })
+  await vote.reaches('over')
+  assert.deepEqual((await vote.desk()).results[0].outcome.tally, [1, 2])
+})
+
+test('after a restore the same entry gives the tally that a teller has signed', async () => {
+  const tellers = [bo, cy, di]
+  const people = await make({ keys: tellersOf(tellers), signs: true })
+  const { vote } = people
+  await people.takeTurns(...tellers)
+  await vote.reaches('open')
+  await people.cast(bo, [1, 0])
+  await vote.timeUp()
+  await vote.reaches('collecting')
+  const beforeEntry = await backUp(club)
+  const confirm = async (slips: number[]) =>
+    await asChair(vote, 'postconfirm', { version: await enterPost(vote, slips, totals([0, 2])) })
+  await confirm([flo, gus])
+  await people.reaches('decrypting')
+  const [{ counts }] = await club.db.sql`select counts from plenum.postal_count where meeting_id = ${vote.id}`
+  assert.deepEqual(counts, [{ item: 1, encrypted: 2 }])
+  const { cast, hasVoted, envelope } = (await vote.as(flo, 'json')).json.secret
+  assert.deepEqual([cast, hasVoted, envelope], [null, false, 'opened'])
+  const { tallyEvent, postalBallots } = (await people.asTeller(bo)).json
+  assert.equal(postalBallots, 2)
+  await people.step(bo)
+
+  await restore(club, beforeEntry, { flags: ['-rate', '0'] })
+  await confirmReal(club)
+  await confirm([gus, flo])
+  await vote.desk('count', { reason })
+  await people.reaches('decrypting')
+  assert.equal((await people.asTeller(bo)).json.tallyEvent, tallyEvent)
+  await people.takeTurns(bo, cy)
   await vote.reaches('over')
   assert.deepEqual((await vote.desk()).results[0].outcome.tally, [1, 2])
 })

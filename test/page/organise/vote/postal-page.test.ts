@@ -2,13 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openAssociation } from '../../../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { makeElection } from '../../../support/election.ts'
+import { makeElection, tellersOf } from '../../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { election } from '../../../support/long-vote.ts'
 import { link, see, tick, write } from '../../../support/organise-vote.ts'
 import { enterPost, totals } from '../../../support/postal.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { currentRuntime } from '../../../support/server.ts'
+import { until } from '../../../support/until.ts'
 import { assertAtTop, lookAgain, reach } from '../../../support/vote-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -44,10 +45,7 @@ test(
     await see(page, 'post-slips')
     await press(button(page, 'Go on with 3 envelopes'))
 
-    await assertInSight(
-      page.getByText('There are only 3 postal ballots'),
-      page.getByText(/stays closed: Bo Dahl/),
-    )
+    await assertInSight(page.getByText('Mix the 3 small envelopes'), page.getByText(/stays closed: Bo Dahl/))
     const [chair, warden] = ['1. Chair', '2. Warden'].map((name) => page.getByRole('group', { name }))
     await write(chair.getByLabel('Quin'), '4')
     await write(warden.getByLabel('Invalid papers'), '2')
@@ -140,4 +138,44 @@ test('a box is foretold for a new entry, and whoever counts alone names a witnes
   await vote.reaches('over')
   await assertInSight(page.getByText(/counted five postal ballots\. Kit Ross was named as a witness/))
   await see(page, 'box-ahead-result')
+})
+
+test('a teller is told how many ballots came by post, and counts them', { skip }, async (t) => {
+  const club = await openAssociation(t, ['-rate', '0'])
+  const [ada, bo, cy, di] = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di'].map((name) => ({ name })))
+  const questions = [election('Chair', ['Pia', 'Quin'])]
+  const keys = tellersOf([ada, bo, cy])
+  const people = await makeElection(club, {
+    chair: ada,
+    questions,
+    keys,
+    signs: true,
+    terms: { byPost: true },
+  })
+  const { vote } = people
+  await people.takeTurns(ada, bo, cy)
+  await vote.reaches('open')
+  await people.cast(ada, [1, 0])
+  await vote.desk('postconfirm', { version: await enterPost(vote, [cy, di], totals([0, 2])) })
+  await people.reaches('decrypting')
+  await people.takeTurns(ada)
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+
+  const page = await openPage(t, browser, club.plenum, `${await vote.pathOf(bo)}/teller`, {
+    viewport: smallPhone,
+  })
+  await page.getByLabel('Your code').fill(people.codes.get(bo))
+  await press(button(page, 'Check the ballots'))
+  await assertInSight(
+    page.getByText('3 ballots, from a list of 4'),
+    page.getByText(/made 2 of them from postal/),
+  )
+  await lookAt(page, 'teller-post')
+  await reach(page.getByRole('checkbox'))
+  await reach(button(page, /^Sign and count/))
+  await until('the teller has signed', async () => (await people.asTeller(ada)).json.turn !== null, 60_000)
+  await people.takeTurns(ada)
+  await vote.reaches('over')
+  assert.deepEqual((await vote.desk()).results[0].outcome.tally, [1, 2])
 })

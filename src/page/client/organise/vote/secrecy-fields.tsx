@@ -93,6 +93,6 @@ export function SecrecyAndPost({ edited, offline, hasShares, onChange }: Props &
 export const PostHint = ({ edited, offline, hasShares }: PostProps): JSX.Element => (
   <p class="hint">
     {t('post.offline', { n: offline })}{' '}
-    {t(hasShares ? 'post.shares' : edited.terms.byPost ? 'post.warning' : 'post.off')}
+    {t(hasShares ? 'post.shares' : edited.terms.byPost ? 'post.on' : 'post.off')}
   </p>
 )

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { WrittenQuestion } from '../../../../../meeting/long/data.ts'
-import { minVoters, type NamelessCount } from '../../../../../meeting/voting/data.ts'
+import type { NamelessCount } from '../../../../../meeting/voting/data.ts'
 import { isRanked } from '../../../../../meeting/voting/ranks.ts'
 import { BoxAhead } from '../../../forms/box-ahead.tsx'
 import { papersIn } from '../../../forms/count/entry.ts'
@@ -43,7 +43,6 @@ export function PostalPapers({ desk, post, onDone }: StepProps): JSX.Element {
     <Form action={action} submit={t('post.enter')} onSubmit={enter}>
       <SetAside ticked={voters.filter(({ id }) => ticked.has(id))} />
       <p>{t('post.papers.about', { n: envelopes })}</p>
-      {envelopes < minVoters && <p class="caution">{t('post.few', { n: envelopes })}</p>}
       {questions.map((question) => {
         const { item, label } = question
         const count = countOf(question)

@@ -753,6 +753,14 @@ CREATE TABLE plenum.seal (
   PRIMARY KEY (meeting_id, line_id)
 );
 
+CREATE TABLE plenum.secret_period (
+  vote_id bigint NOT NULL,
+  since timestamp with time zone NOT NULL,
+  until timestamp with time zone,
+  are_answers_lost boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (vote_id)
+);
+
 CREATE TABLE plenum.sent_plan (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   meeting_id bigint NOT NULL,

@@ -58,6 +58,8 @@ export type UpkeepData = Readonly<{
   /** The backups that the server makes by itself. */
   backups: 'off' | 'on' | 'waiting' | 'failing'
   lastBackup: string | null
+  /** The place with a backup that holds a finished vote's secrets, and cannot be deleted. */
+  undeletable: 'local' | 'offsite' | null
   /** The encrypted backups on another machine; null if no place is set. */
   offsite: Readonly<{ last: string | null; isFailing: boolean }> | null
   lastDownload: string | null

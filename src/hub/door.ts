@@ -23,6 +23,9 @@ import type { Nodes } from './nodes/nodes.ts'
 /** A line for the operator. `isAtStake`: two servers must not both go on with it. */
 export type Unfinished = Readonly<{ text: string; isAtStake: boolean }>
 
+/** A time in which the database held secrets that it then deleted. `until` is null while it still does. */
+export type SecretPeriod = Readonly<{ since: Date; until: Date | null }>
+
 /** The tables of a door. (Method syntax lets schemas with different configs share one list.) */
 export type DoorSchema<Config = unknown> = Readonly<{
   /** Migrations of its tables in schema plenum. They run whether the door is served or not. */
@@ -35,6 +38,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   withheld?: Withheld
   /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
   secretsAtHand?(sql: ISql): Promise<string | null>
+  /** The automatic backups of these times are deleted once a later one is safe. */
+  secretPeriods?(sql: ISql): Promise<SecretPeriod[]>
   /** A text that changes when something is finished that deserves a backup. */
   finished?(sql: ISql): Promise<string>
   /** A text that changes when something is stored that must not wait a day for its off-site backup. */
@@ -166,6 +171,8 @@ export type Standing = Readonly<{
   /** The backups that make themselves. They wait during a secret vote. */
   backups: 'off' | 'on' | 'waiting' | 'failing'
   lastBackup: string | null
+  /** The place with a backup that holds a finished vote's secrets, and cannot be deleted. */
+  undeletable: 'local' | 'offsite' | null
   /** The encrypted backups on another machine; null if no place is set. */
   offsite: Readonly<{ last: string | null; isFailing: boolean }> | null
 }>

@@ -57,6 +57,7 @@ import {
   reminderColumns,
   signatureColumns,
 } from './long/secret/schema.ts'
+import { losesAnswers, secretPeriodTable, withheldChoice } from './long/secret-period-schema.ts'
 import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables, inheritedLapses } from './long/advance/schema.ts'
@@ -370,6 +371,7 @@ const migrations: Migrations = {
   164: 'alter table plenum.poll drop awaits_sleepers',
   // The highest id of an item that has been deleted from the agenda.
   167: 'alter table plenum.assembly add deleted_item integer not null default 0',
+  169: secretPeriodTable,
 }
 
 const site: ForeignTables = {
@@ -445,8 +447,18 @@ export const meetingSchema: DoorSchema = {
   foreign: site,
   trial,
   exposure: async (sql) => await (await import('./store/ballot.ts')).ballotExposure(sql),
-  // Without tellers this key opens every ballot, and the same file says whose each is.
-  withheld: { 'plenum.election': { server_key: 'null' } },
+  withheld: {
+    // Without tellers this key opens every ballot, and the same file says whose each is.
+    'plenum.election': { server_key: 'null' },
+    // Once the ballots are decrypted, the count needs no key, and must not go on without the postal ones.
+    'plenum.postal_count': {
+      counts:
+        "case when t.meeting_id in (select meeting_id from plenum.election where stage = 'done') then t.counts end",
+    },
+    'plenum.written_vote': { choice: withheldChoice },
+    'plenum.secret_period': { are_answers_lost: losesAnswers },
+  },
+  secretPeriods: async (sql) => await (await import('./long/secret-period.ts')).readSecretPeriods(sql),
   async secretsAtHand(sql) {
     const [table] = await sql`select where to_regclass('plenum.ballot_key') is not null`
     const running = table

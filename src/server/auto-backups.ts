@@ -14,12 +14,13 @@ import { doors } from '../doors.ts'
 import type { Log } from '../edge/log/log.ts'
 import { readSetting } from '../edge/files/read-file.ts'
 import { whyUnwritable, writeWhole } from '../edge/files/write-file.ts'
-import type { Door, Standing } from '../hub/door.ts'
+import type { Door, SecretPeriod, Standing } from '../hub/door.ts'
 import { freeBytes, spareBytes } from './disk.ts'
 import type { Config } from './settings/config.ts'
 import { isBehind } from './upgrade.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { unlessDied } from './backup-attempts.ts'
+import { hasEndedSince, holdingSecrets, lastBeforeSecrets, replacedBy } from './secret-backups.ts'
 
 /** How long a backup may take, and how long while people wait for a restart. */
 export const maxBackupMs = 600_000
@@ -38,7 +39,7 @@ export type BackupsDeps = Readonly<{
 }>
 
 /** A backup that was read back. It is not complete if the database has tables that Plenum did not make. */
-export type Made = Readonly<{ path: string; isComplete: boolean }>
+export type Made = Readonly<{ path: string; made: Date; isComplete: boolean }>
 
 /** The backups that Plenum makes by itself. A failure is logged, and stops nothing else. */
 export class AutoBackups {
@@ -51,6 +52,10 @@ export class AutoBackups {
   #pause = 0
   /** What had been finished at the last backup, or at the start. */
   #finished: string | null = null
+  /** The last backup that this process has read back, with the periods as they stand in it. */
+  #checked = { made: new Date(0), periods: [] as SecretPeriod[] }
+  /** The backups with a finished vote's secrets that could not be deleted. */
+  #undeletable: readonly string[] = []
   readonly #inTurn = pLimit(1)
   #beforeUpgrade: Made | null = null
   #isCancelled = false
@@ -68,6 +73,10 @@ export class AutoBackups {
     return this.#state === 'failing'
   }
 
+  get hasUndeletable(): boolean {
+    return this.#undeletable.length > 0
+  }
+
   async standing(sql: ISql): Promise<Pick<Standing, 'backups' | 'lastBackup'>> {
     if (this.#config.backups === null) return { backups: 'off', lastBackup: null }
     const [last] = await this.#own(sql)
@@ -79,19 +88,51 @@ export class AutoBackups {
     if (this.#config.backups !== null) this.#finished = await finishedIn(sql)
   }
 
-  /** Makes a backup if a meeting has ended, or a day has passed. */
+  /** Makes a backup if a meeting has ended, or a day has passed. Then deletes those with a finished vote's secrets. */
   async look(sql: ISql, stopping: AbortSignal): Promise<void> {
     if (this.#config.backups === null || this.#pause-- > 0 || (await isCopy(sql))) return
     const finished = await finishedIn(sql)
+    const periods = await secretPeriodsIn(sql)
+    const own = await this.#own(sql)
     // One from the future is of a clock that was wrong, and must not hide today's.
-    const hasDaily = (await this.#own(sql)).some(
+    const hasDaily = own.some(
       ({ occasion, made }) => occasion === 'daily' && Math.abs(Date.now() - made.getTime()) <= dayMs,
     )
-    const hasEnded = finished !== (this.#finished ?? finished)
+    const hasEnded = finished !== (this.#finished ?? finished) || this.#needsReplacement(own, periods)
     const isDue = hasEnded || !hasDaily
     if (stopping.aborted) return
     if (!isDue || (await this.#make(hasEnded ? 'meeting' : 'daily'))) this.#finished = finished
     this.#pause = isDue ? pauses[this.#state] : 0
+    await this.#forget(this.#replaced(own))
+  }
+
+  /** A file with a later name proves nothing, as a clock may have been wrong. So only a backup of this process replaces others. */
+  #replaced(own: readonly Shelved[]): Shelved[] {
+    return replacedBy(this.#checked.made, own, this.#checked.periods)
+  }
+
+  #needsReplacement(own: readonly Shelved[], periods: readonly SecretPeriod[]): boolean {
+    const [newest] = own
+    return (
+      this.#replaced(own).length < holdingSecrets(own, periods).length ||
+      (newest !== undefined && hasEndedSince(newest.made, periods))
+    )
+  }
+
+  /** Logs each failure once. */
+  async #forget(backups: readonly Shelved[]): Promise<void> {
+    const { log } = this.#deps
+    const undeletable: string[] = []
+    for (const { path: file } of backups)
+      try {
+        await rm(file, { force: true })
+        log({ level: 'info', event: 'secretBackupDeleted', file })
+      } catch (error) {
+        undeletable.push(file)
+        if (!this.#undeletable.includes(file))
+          log({ level: 'error', event: 'secretBackupKept', file, reason: describeError(error) })
+      }
+    this.#undeletable = undeletable
   }
 
   /** Ends a backup that is being made. Only that of the stop may follow. */
@@ -183,16 +224,17 @@ export class AutoBackups {
     // A copy may share this folder with the real server, whose backups it would push out.
     if (contents.id === null || (await isCopy(sql))) return null
     const about = { plenum: version, files: this.#readFiles(), isForOperator: true } as const
-    const { warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
+    const { made, warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
     if (warnings.length > 0) {
       this.#tell('waiting', `no backup is made now: ${warnings.join('; ')}`)
       return null
     }
+    const periods = await secretPeriodsIn(sql)
     await makeFolder(folder)
     const all = await listShelved(folder)
     const size = all[0] ? (await stat(all[0].path)).size : 0
     if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
-    const fresh = shelve(folder, new Date(), occasion, contents)
+    const fresh = shelve(folder, made, occasion, contents)
     const check = (path: string): Promise<unknown> => readContents(createReadStream(path))
     const options = { replace: true, asFolder: true, kind: fresh.owner, check }
     await unlessDied(
@@ -200,11 +242,15 @@ export class AutoBackups {
       () => writeWhole(fresh.path, bytes, options),
       () => this.#isCancelled,
     )
-    for (const { path } of surplus(all, fresh)) await rm(path, { force: true })
+    this.#checked = { made, periods }
+    const own = all.filter(({ owner }) => owner === fresh.owner)
+    // `look` deletes those with secrets, and reports one that will not go.
+    const exempt = [...lastBeforeSecrets(own, periods, made), ...holdingSecrets(own, periods)]
+    for (const old of surplus(all, fresh)) if (!exempt.includes(old)) await rm(old.path, { force: true })
     this.#state = 'on'
     this.#told = ''
     log({ level: 'info', event: 'backupMade', occasion, file: fresh.path })
-    return { path: fresh.path, isComplete: leftOut.length === 0 }
+    return { path: fresh.path, made, isComplete: leftOut.length === 0 }
   }
 
   /** Logs each reason once in a row. */
@@ -219,6 +265,12 @@ export class AutoBackups {
 
 async function finishedIn(sql: ISql): Promise<string> {
   return (await Promise.all(doors.map(async ({ schema }: Door) => await schema.finished?.(sql)))).join()
+}
+
+export async function secretPeriodsIn(sql: ISql): Promise<SecretPeriod[]> {
+  return (
+    await Promise.all(doors.map(async ({ schema }: Door) => (await schema.secretPeriods?.(sql)) ?? []))
+  ).flat()
 }
 
 /** Not its parents: if they are missing, a disk is not mounted or the data folder has been moved. */

@@ -5,14 +5,14 @@ import { diskFullState, isStorageFault } from '../db/failure.ts'
 import { hostFault } from '../db/local/cluster.ts'
 import type { Log, LogEntry } from '../edge/log/log.ts'
 import type { Standing, Upkeep } from '../hub/door.ts'
-import type { AutoBackups } from './auto-backups.ts'
+import { type AutoBackups, secretPeriodsIn } from './auto-backups.ts'
 import { freeBytes, megabyte, spareBytes } from './disk.ts'
 import type { LostKeys } from './folder-keys.ts'
 import { postgresName } from './settings/folder-defaults.ts'
 import type { Config } from './settings/config.ts'
 import { confirmReal, describeCopy } from './restored.ts'
 import { copyWords, isCopy } from '../db/backup/restored.ts'
-import { troubleOf } from './offsite/plan.ts'
+import { keepsSecrets, troubleOf } from './offsite/plan.ts'
 import { sendIfDue } from './offsite/send.ts'
 import { readOffsite } from './offsite/store.ts'
 
@@ -105,7 +105,9 @@ export class Caretaker implements Upkeep {
       last: place.copiedAt?.toISOString() ?? null,
       isFailing: !this.#isCopy && troubleOf(place) !== null,
     }
-    return { disk: await this.disk(), isKeyLost, offsite, ...(await backups.standing(sql)) }
+    const isKeptOffsite = place && !this.#isCopy && keepsSecrets(place, await secretPeriodsIn(sql))
+    const undeletable = backups.hasUndeletable ? 'local' : isKeptOffsite ? 'offsite' : null
+    return { disk: await this.disk(), isKeyLost, offsite, undeletable, ...(await backups.standing(sql)) }
   }
 
   async acceptKey(): Promise<void> {

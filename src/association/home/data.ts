@@ -62,6 +62,7 @@ const kinds = {
   newBoard: { place: 'board/ID/elected', canWait: true },
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
+  undeletable: { isMailed: true },
   backups: { isMailed: true },
   offsite: { isMailed: true },
   webhook: { isMailed: true },

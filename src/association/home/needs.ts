@@ -37,7 +37,7 @@ export async function readUpkeep({ sql, upkeep }: Deps): Promise<UpkeepData> {
 }
 
 async function ofServer(deps: Deps): Promise<Found> {
-  const { restored, disk, isKeyLost, backups, lastBackup, offsite, isCopyDue, isVoteAtRisk } =
+  const { restored, disk, isKeyLost, backups, lastBackup, undeletable, offsite, isCopyDue, isVoteAtRisk } =
     await readUpkeep(deps)
   const ending = deps.certificateEnding()
   const webhook = await readWebhookTrouble(deps.sql)
@@ -51,6 +51,11 @@ async function ofServer(deps: Deps): Promise<Found> {
       kind: 'certificate',
       occurrence: ending.at,
       values: { when: ending.at, reason: ending.reason ?? '' },
+    },
+    undeletable && {
+      kind: 'undeletable',
+      occurrence: `${undeletable} ${month}`,
+      values: { place: undeletable },
     },
     backups === 'failing' && { kind: 'backups', occurrence: lastBackup ?? '' },
     offsite?.isFailing && { kind: 'offsite', occurrence: offsite.last ?? '' },

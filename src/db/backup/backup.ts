@@ -26,6 +26,8 @@ export type StoredDoor = Readonly<{
 export class BackupRefused extends SetupError {}
 
 export type Backup = Readonly<{
+  /** The time of its snapshot, by the database's clock. */
+  made: Date
   /** Tables that Plenum did not make, and could not make again. */
   leftOut: readonly string[]
   /** Why this backup holds more secrets than others do. */
@@ -80,7 +82,7 @@ export async function takeBackup(
   await sql.unsafe(`lock table ${Array.from(names.keys(), qualified).join()} in access share mode`)
   await sql`select pg_advisory_unlock(${lockSpace}, ${locks.migration})`
 
-  const [state] = await sql<{ schema: number; made: Date }[]>`
+  const [state] = await sql<[{ schema: number; made: Date }]>`
     select coalesce(max(version), 0) as schema, now() as made from plenum.migration`
   const warnings: string[] = []
   for (const { schema } of doors) warnings.push(...[(await schema.secretsAtHand?.(sql)) ?? []].flat())
@@ -88,12 +90,13 @@ export async function takeBackup(
     format,
     ...about,
     machine: machineName(),
-    made: state?.made.toISOString() ?? '',
-    schema: state?.schema ?? 0,
+    made: state.made.toISOString(),
+    schema: state.schema,
     outside,
   }
   const withheld = isForOperator ? [] : [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
   return {
+    made: state.made,
     leftOut: all.filter((table) => !names.has(table)).map(({ schema, name }) => `${schema}.${name}`),
     warnings,
     bytes: pack(

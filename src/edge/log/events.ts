@@ -110,6 +110,16 @@ export const serverEvents = {
   backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
     reason: 'text',
   }),
+  secretBackupDeleted: info(
+    "a backup with [a finished vote's secrets](../operator/backup.md#secret-votes) is deleted",
+    {
+      file: 'text',
+    },
+  ),
+  secretBackupKept: error("a backup with a finished vote's secrets cannot be deleted. Plenum tries again", {
+    file: 'text',
+    reason: 'text',
+  }),
   offsiteSent: info('an encrypted backup has arrived off-site', { file: 'text' }),
   offsiteDoubtful: warn('that backup could not be read back, or the place keeps deleted ones', {
     reason: 'text',

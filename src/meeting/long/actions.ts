@@ -22,7 +22,7 @@ import type { Vote } from './read.ts'
 import { Refused } from './refused.ts'
 import { requireWaitingForPost } from './secret/postal.ts'
 import type { Election } from './secret/read.ts'
-import { requireEnoughBallots, requireExtendable } from './steps.ts'
+import { requireFitToCount, requireExtendable } from './steps.ts'
 
 type Circumstances = Readonly<{ sql: ISql; incidents: Incident[]; election: Election | null }>
 
@@ -54,7 +54,7 @@ const trials: Readonly<Record<DeskAction, Trial>> = {
   async count(vote, { sql, incidents }) {
     if (isWaitingForPost(vote)) return null
     if (!isWaitingForPaper(vote)) countingAnyway(vote, anyOfficer, holdsAmong(incidents, vote), anyReason)
-    return await requireEnoughBallots(sql, vote)
+    return await requireFitToCount(sql, vote)
   },
   slips: requireWaitingForPost,
   calloff: (vote, { incidents }) => callingOff(vote, anyReason, anyOfficer, incidents),

@@ -23,7 +23,7 @@ import { writeChange } from './lines.ts'
 import { hasOtherEntry } from './listed-twice.ts'
 import { findElector, type Vote } from './read.ts'
 import { awaitsPost } from './secret/postal-store.ts'
-import { requireEnoughBallots, takeStep } from './steps.ts'
+import { requireFitToCount, takeStep } from './steps.ts'
 import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { type DeskData, longLimits } from './data.ts'
@@ -178,7 +178,7 @@ export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string
   const isPaperDue = (await awaitsPost(tx, vote)) || (!hasWaited && isBefore(vote.now, deadline))
   if (!isPaperDue) return await takeStep(tx, vote, step)
   // No envelope may be opened for a vote that cannot be counted.
-  await requireEnoughBallots(tx, vote)
+  await requireFitToCount(tx, vote)
   if (step.incident) await recordIncident(tx, vote.meeting, step.incident)
   await takeStep(tx, vote, waitingForPaper(held))
 }

@@ -8,7 +8,7 @@ import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
 import { refused, Refused } from './refused.ts'
 import { newAnswers, requireSeen } from './answers.ts'
-import { castingTime, requireOpen, requireUncounted } from './phases.ts'
+import { castingTime, requireAnswersKept, requireOpen, requireUncounted } from './phases.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
@@ -17,6 +17,7 @@ import { allSettled } from '../store/changes.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
 import { watchReplacement } from './replaced-answers.ts'
+import { beginSecretPeriod } from './secret-period.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -53,6 +54,7 @@ export function requireUnencrypted({ terms }: Vote): void {
 
 /** Paper can be entered until the count, or until its meeting is opened. */
 export function requireTakesPaper(vote: Vote): void {
+  requireAnswersKept(vote)
   if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
 }
 
@@ -68,6 +70,7 @@ async function storeAnswers(
 ): Promise<Elector | null> {
   const { meeting } = vote
   requireUnencrypted(vote)
+  requireAnswersKept(vote)
   const [elector, { answers: stored }] = await allSettled([
     findElector(tx, vote, member),
     readAnswers(tx, vote, member),
@@ -101,6 +104,7 @@ async function storeAnswers(
     from a
     on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, tag = excluded.tag, cast_at = excluded.cast_at,
       version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by, fate = null`
+  if (vote.kind === 'long' && vote.terms.names === 'totals') await beginSecretPeriod(tx, meeting)
   await noteNews(tx, vote)
   const questions = vote.questions.flatMap(({ item, label }) =>
     changed.some((one) => one.item === item) && stored.some((one) => one.item === item && one.way === 'paper')

@@ -23,6 +23,7 @@ import { readLedger, readRoll } from './ledger.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
 import { writeChange } from './lines.ts'
 import { findTiebreaker, readVote, type Vote } from './read.ts'
+import { endSecretPeriod } from './secret-period.ts'
 import { settleTie } from './ties.ts'
 import { closingLines, tallyLines } from '../voting/question.ts'
 import type { Answered } from './put.ts'
@@ -65,6 +66,7 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
     update plenum.poll o set opened_at = l.opened_at, closes_at = l.until, ended_at = l.closed_at
     from plenum.long_vote l where l.meeting_id = ${meeting} and o.meeting_id = ${meeting}`
   await tx`update plenum.item set state = 'done' where meeting_id = ${meeting} and state = 'planned'`
+  await endSecretPeriod(tx, meeting)
 }
 
 /** The turnout in shares is kept only if it is asked for: it could show who has voted. */

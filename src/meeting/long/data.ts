@@ -265,6 +265,8 @@ export type VoteHead = {
   vacancies: { item: number; label: string; title: string; seats: number }[]
   /** Set from the count on, if the terms hold the result: when it is announced at the latest. */
   heldUntil?: Instant
+  /** Set if a restored download lacks the answers of a vote that has only totals, so that it cannot be counted. */
+  areAnswersLost?: true
   /** Set once a long vote is over, and for officers once it is counted. One that never opened has none, and no minutes. */
   results: WrittenResult[] | null
   /** The notes of the minutes at each result, by its `poll` and by language. Absent if there are none, and until the minutes are listed. */
@@ -508,6 +510,7 @@ export const voteFaults = {
   noComingMeeting: [409, 'That is no meeting, or it has begun'],
   nothingToReport: [409, 'The item under way names no vote with valid minutes'],
   notInterrupted: [409, 'The vote was not interrupted'],
+  answersLost: [409, 'The answers to this vote were lost in a restore, so it cannot be counted'],
   tooEarlyToCount: [409, 'The vote cannot be counted yet'],
   needsNewEnd: [409, 'The vote opened too late, and needs a new end'],
   needsReason: [422, 'Counting in spite of this incident needs a reason'],

@@ -30,7 +30,7 @@ export async function readLedger(
     sql,
     sql`
     select member_id member, choice from plenum.written_vote
-    where meeting_id = ${vote.meeting} and item_id = ${question.item} order by member_id`,
+    where meeting_id = ${vote.meeting} and item_id = ${question.item} and choice is not null order by member_id`,
   )
   return withAnswers(vote, question, roll, new Map(rows.map(({ member, choice }) => [member, choice])))
 }

@@ -50,6 +50,11 @@ export function requireUnopened(vote: State): void {
   if (!isUnopened(vote)) throw refused('voteOpened')
 }
 
+/** A vote whose answers a restore has lost can only be called off. */
+export function requireAnswersKept({ areAnswersLost }: Pick<VoteHead, 'areAnswersLost'>): void {
+  if (areAnswersLost) throw refused('answersLost')
+}
+
 /** `waitedMs` is the time since the request arrived: one that came in time is not late for having queued. */
 export const arrivedBefore = (
   { now }: Pick<State, 'now'>,

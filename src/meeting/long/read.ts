@@ -61,6 +61,7 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until",
       ${instantOf(sql, sql`l.nominations_until`)} "nominationsUntil", ${instantOf(sql, acceptanceEnd(sql))} "acceptUntil",
       ${instantOf(sql, sql`l.held_until`)} "heldUntil",
+      (select are_answers_lost from plenum.secret_period where vote_id = m.id) "areAnswersLost",
       case when l.ending = 'calledOff' then (select incident ->> 'reason' from plenum.long_incident
         where meeting_id = m.id and incident ->> 'type' = 'calledOff') end "calledOff",
       coalesce((select json_agg(json_build_object('item', i.id, 'label', i.label, 'text', i.text, 'draft', i.draft,
@@ -70,11 +71,12 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       join plenum.assembly y using (meeting_id) join plenum.details d using (meeting_id)
     where l.meeting_id = ${meeting}`
   if (!row) return null
-  const { items, title, heldUntil, ...vote } = row
+  const { items, title, heldUntil, areAnswersLost, ...vote } = row
   const terms = row.terms ?? usualTerms
   return {
     ...vote,
     ...(heldUntil && { heldUntil }),
+    ...(areAnswersLost && { areAnswersLost }),
     title: withoutDirections(title),
     chair: castingChair({ rules: vote.rules, terms }, vote.chair),
     terms,

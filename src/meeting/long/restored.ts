@@ -26,6 +26,7 @@ const words = {
   counted: 'a vote whose result was held',
   unsent: 'a vote whose result was not sent yet',
   keyless: "a secret vote that can never be counted, as its key is only in the operator's backups",
+  answerless: "a vote that can never be counted, as its answers are only in the operator's backups",
   advance: 'a meeting with votes in advance',
   sitting: 'a meeting that was under way, or due since',
   convened: 'a meeting for which members could submit motions or appoint proxies',
@@ -43,14 +44,15 @@ type Found = {
 async function findUnfinished(sql: ISql, since: Instant): Promise<Found[]> {
   const rows = await sql<Omit<Found, 'isSecret'>[]>`
     select m.id meeting, m.name title, coalesce(l.until <= now(), false) "hasEnded",
-      case when m.state > ${codeOf('open')} then 'unsent' when l.phase is not null then l.phase
+      case when m.state > ${codeOf('open')} then 'unsent' when p.are_answers_lost then 'answerless'
+        when l.phase is not null then l.phase
         when m.state = ${codeOf('open')} then 'sitting' when jsonb_typeof(y.rules -> 'advance') = 'object' then 'advance'
         -- A meeting may open hours after its time.
         when m.dateandtime between ${since}::text::timestamptz - interval '12 hours' and now() then 'sitting'
         when m.dateandtime > now() and ${isConvened(sql, sql`m.id`)} then 'convened'
         else 'coming' end state
     from membership_meeting m left join plenum.long_vote l on l.meeting_id = m.id
-      left join plenum.assembly y on y.meeting_id = m.id
+      left join plenum.assembly y on y.meeting_id = m.id left join plenum.secret_period p on p.vote_id = m.id
     where coalesce(l.phase not in ${phasesWith(sql, 'isFinished')}, m.state <= ${codeOf('open')}) order by m.id`
   const found: Found[] = []
   for (const row of rows) {
@@ -78,6 +80,7 @@ function incidentOf({ state, hasEnded, isSecret }: Found, span: Span): Happening
   if (state === 'draft') return { type: 'restoredDraft', ...span }
   if (state === 'sitting') return { type: 'restoredMeeting', ...span }
   if (state === 'convened') return { type: 'restoredComing', ...span }
+  if (state === 'answerless') return { type: 'restored', ...span, stood: 'keyless', isSecret }
   const stood = state === 'counting' || state === 'keyless' ? state : hasEnded ? 'ended' : 'running'
   return { type: 'restored', ...span, stood, isSecret }
 }
@@ -98,6 +101,9 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
     if (!incident) continue
     await holdMeetingWrites(tx, found.meeting)
     await recordIncident(tx, found.meeting, incident)
+    // Its count would find no answers, and only a vote that is running can be called off.
+    if (found.state === 'answerless')
+      await tx`update plenum.long_vote set phase = 'interrupted' where meeting_id = ${found.meeting} and phase = 'counting'`
     const held = found.state === 'counted' && (await readVote(tx, found.meeting))
     if (held) await takeStep(tx, held, postponement(held))
   }

@@ -1,6 +1,8 @@
 // When an off-site backup is due, and which ones stay.
 
+import type { SecretPeriod } from '../../hub/door.ts'
 import { dayMs } from '../backup-shelf.ts'
+import { holdingSecrets } from '../secret-backups.ts'
 import type { Inventory, Offsite } from './store.ts'
 
 const hourMs = 3_600_000
@@ -27,11 +29,19 @@ export function troubleOf({ failure, copiedAt, nextAt, now, inventory }: Offsite
 }
 
 /** What the operator should know though backups arrive. */
-export function caveatsOf({ unchecked, undeleted }: Inventory): string[] {
+export function caveatsOf({ unchecked, undeleted, keptSecrets }: Inventory): string[] {
   return [
     ...(unchecked ? [`${unchecked.name} has arrived, but could not be read back: ${unchecked.reason}`] : []),
     ...(undeleted ? [undeleted] : []),
+    ...(keptSecrets ? [`backups with a finished vote's secrets are still there: ${keptSecrets}`] : []),
   ]
+}
+
+/** Whether backups with a finished vote's secrets are at the place, and something keeps them from being deleted. */
+export function keepsSecrets({ failure, inventory }: Offsite, periods: readonly SecretPeriod[]): boolean {
+  const { known = [], unchecked, keptSecrets } = inventory
+  const isHeldUp = Boolean(failure ?? unchecked)
+  return Boolean(keptSecrets) || (isHeldUp && holdingSecrets(known.map(dated), periods).length > 0)
 }
 
 /** Several associations may share a place. */
@@ -40,6 +50,12 @@ export const prefixOf = (owner: string): string => `plenum-${owner}-`
 export const nameOf = (owner: string, made: Date): string =>
   `${prefixOf(owner)}${made.toISOString().replaceAll(':', '')}.age`
 
+/** A name of `nameOf`, with its time. */
+export const dated = (name: string): Readonly<{ name: string; made: Date }> => ({
+  name,
+  made: new Date(name.replace(/^plenum-\w+-(.{13})(\d\d)(.*)\.age$/, '$1:$2:$3')),
+})
+
 /** The association's backups in the XML of a listing. Their names have no character that XML or a URL would escape. */
 export const namesIn = (listing: string, owner: string): string[] => [
   ...new Set(listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z\\.age(?=<)`, 'g'))),
@@ -47,12 +63,12 @@ export const namesIn = (listing: string, owner: string): string[] => [
 
 export const isBackupName = (name: string, owner: string): boolean => namesIn(`>${name}<`, owner)[0] === name
 
-/** The backups that may go to make room, the oldest first. The newest two stay, and the last that was read back. */
-export const expendableOf = (names: readonly string[], checked: string | undefined): string[] =>
+/** The backups that may go to make room, the oldest first. The newest two stay, and those that are `exempt`. */
+export const expendableOf = (names: readonly string[], exempt: readonly (string | undefined)[]): string[] =>
   names
     .toSorted()
     .slice(0, -2)
-    .filter((name) => name !== checked)
+    .filter((name) => !exempt.includes(name))
 
 /**
  * Besides `fresh`, five stay, and the last of each of seven days and three months. Later ones than `fresh` show that a

@@ -13,6 +13,8 @@ export type Inventory = Readonly<{
   foreign?: { file: string; at: string }
   /** A warning if deleted ones stay as hidden versions. */
   undeleted?: string | null
+  /** Why backups with a finished vote's secrets are still there after an attempt to delete them. */
+  keptSecrets?: string | null
 }>
 
 export type Offsite = Place &

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { after, test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
 import { silentReceipts } from '../../../src/association/invitations/schema.ts'
@@ -6,10 +7,10 @@ import { partedAnswers } from '../../../src/meeting/long/count-schema.ts'
 import { overHalfOfAll } from '../../../src/meeting/long/presets.ts'
 import { council, prepareMeeting, roof } from '../../support/advance.ts'
 import { openAssociation } from '../../support/association.ts'
-import { fetch } from '../../support/fetch.ts'
 import { election, inHours, type LongVote, makeLongVote, motion } from '../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../support/mail-server.ts'
 import { until } from '../../support/until.ts'
+import { backUp } from '../../support/restore.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
@@ -91,16 +92,13 @@ test('once the vote is counted or called off, neither the database nor a backup 
     await vote.cast(ada, [1, 0, 1, 1, 0])
     await vote.cast(cy, [1, 1, 0, 0, 1])
   }
-  const isInBackup = async (): Promise<boolean> => {
-    const headers = { cookie: club.cookie, origin: club.origin }
-    const answer = await fetch(`${club.origin}/organise/api/backup`, { method: 'POST', headers })
-    return /\[1, ?0, ?1, ?1, ?0\]/.test(gunzipSync(await answer.arrayBuffer()).toString())
-  }
-  assert.equal(await isInBackup(), true)
+  const isInBackup = async (by: 'operator' | 'organiser'): Promise<boolean> =>
+    /\[1, ?0, ?1, ?1, ?0\]/.test(gunzipSync(await readFile(await backUp(club, by))).toString())
+  assert.deepEqual([await isInBackup('operator'), await isInBackup('organiser')], [true, false])
   await calledOff.desk('calloff', { reason: 'A mistake' })
   await Promise.all([counted.end(), calledOff.reaches('over')])
   for (const vote of [counted, calledOff]) assert.deepEqual(await storedIn(vote), [null, null])
-  assert.equal(await isInBackup(), false)
+  assert.equal(await isInBackup('operator'), false)
 })
 
 test('unequal shares are counted only if the terms allow that they may tell', async () => {

@@ -26,6 +26,7 @@ import { takeStep } from '../steps.ts'
 import type { DeskPost, PostalEntry } from './data.ts'
 import { encryptPost } from './postal-box.ts'
 import { type Post, readPost } from './postal-store.ts'
+import { readElection } from './read.ts'
 
 export function requireWaitingForPost(vote: Vote): void {
   if (!isWaitingForPost(vote)) throw refused('noPostalCount')
@@ -57,7 +58,7 @@ async function ownCountRefusal(sql: ISql, vote: Vote, officer: Officer): Promise
 }
 
 export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise<{ post?: DeskPost }> {
-  if (!isWaitingForPost(vote)) return {}
+  if (!isWaitingForPost(vote) || !(await readElection(sql, vote.meeting))?.hasKey) return {}
   const post = await readPost(sql, vote.meeting)
   const { slips, toOpen, entry } = post
   const isOwn = await isOwnEntry(sql, vote, post, officer)

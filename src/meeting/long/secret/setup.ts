@@ -11,6 +11,7 @@ import { type Question, shownQuestion } from '../questions.ts'
 import type { Elector, Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
 import { refused } from '../refused.ts'
+import { beginSecretPeriod } from '../secret-period.ts'
 import { hashOfJson } from '../../minutes/hashes.ts'
 import type { Roll } from '../../model/assembly.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -101,6 +102,7 @@ async function makeKeys(
       from jsonb_to_recordset(${JSON.stringify(rows)}::text::jsonb) c(credential text, secret text, shares numeric)`
   }
   const { secret, trustee } = await inThread('makeTrusteeKey', group)
+  await beginSecretPeriod(tx, meeting)
   await tx`update plenum.election set uuid = ${uuid}, server_key = ${secret}, trustee = ${trustee} where meeting_id = ${meeting}`
 }
 

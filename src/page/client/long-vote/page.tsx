@@ -31,9 +31,9 @@ export function VotePage({ client, vault, visit }: Omit<VoteProps, 'data'>): JSX
         )}
       </MemberHeader>
       <main class="step vote">
-        {data?.secret?.isKeyLost ? (
+        {data?.secret?.isKeyLost || data?.areAnswersLost ? (
           <Standing word={t('keyLost')}>
-            <p>{t('refused.keyLost')}</p>
+            <p>{t(data.areAnswersLost ? 'refused.answersLost' : 'refused.keyLost')}</p>
           </Standing>
         ) : data ? (
           <Voting client={client} vault={vault} data={data} visit={visit} />

@@ -86,6 +86,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   newBoard: 'organiser/members#offices-and-terms',
   motion: 'chair/prepare#write-the-agenda',
   mailSlow: 'organiser/invitations#invite-by-e-mail',
+  undeletable: 'organiser/starting#keep-a-backup',
   backups: 'organiser/starting#keep-a-backup',
   offsite: 'organiser/starting#keep-a-backup',
   noCopy: 'organiser/starting#keep-a-backup',

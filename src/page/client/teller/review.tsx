@@ -126,8 +126,8 @@ export function TallyReview({ asked, data }: { asked: Asked; data: TellerData })
   return (
     <section>
       <h2>{t('tally', { n: ballots.size, voters: statement.voters })}</h2>
-      {doubt ? <p class="problem">{doubt}</p> : <p>{t(isRepeat ? 'tally.same' : 'tally.more')}</p>}
       {data.postalBallots > 0 && <p>{t('tally.postal', { n: data.postalBallots })}</p>}
+      {doubt ? <p class="problem">{doubt}</p> : <p>{t(isRepeat ? 'tally.same' : 'tally.more')}</p>}
       {areTooFewToHide(range, hiding.length) && <p class="problem">{t('tally.telling')}</p>}
       <SetupCode code={code} />
       <label for="sought">{t('tally.codes')}</label>

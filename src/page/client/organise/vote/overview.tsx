@@ -33,6 +33,9 @@ import { words } from '../../ballot/participation.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
+/** Whether a restore has lost what the count needs. */
+const isLost = ({ secret, areAnswersLost }: DeskData): boolean => Boolean(secret?.isKeyLost ?? areAnswersLost)
+
 /** Where a vote stands, and what can be done now. */
 export function Overview(props: VoteProps): JSX.Element {
   const { meeting, desk } = props
@@ -82,9 +85,9 @@ export function Overview(props: VoteProps): JSX.Element {
         terms.turnout.persons > desk.turnout.voters && (
           <p class="caution">{t('turnout.unreachable', { n: desk.turnout.voters })}</p>
         )}
-      {secret?.isKeyLost && (
+      {isLost(desk) && (
         <section class="card stack">
-          <p class="caution">{t('keyLost')}</p>
+          <p class="caution">{t(secret ? 'keyLost' : 'refused.answersLost')}</p>
           <div class="row">
             {actions.includes('calloff') && <StartingOver {...props} />}
             {actions.includes('abandon') && (
@@ -93,7 +96,7 @@ export function Overview(props: VoteProps): JSX.Element {
           </div>
         </section>
       )}
-      {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
+      {isRunning && !isLost(desk) && <Holds desk={desk} reload={props.reload} />}
       {Boolean(desk.results?.length) && <ResultNotes desk={desk} />}
       {actions.includes('announce') && <Held {...props} />}
       {isFinished && <RunOff {...props} />}
@@ -103,7 +106,7 @@ export function Overview(props: VoteProps): JSX.Element {
           <StartingOver {...props} />
         </div>
       )}
-      {phase === 'counting' && desk.calledOff === null && !secret?.tellers.length && !secret?.isKeyLost && (
+      {phase === 'counting' && desk.calledOff === null && !secret?.tellers.length && !isLost(desk) && (
         <p role="status">{t('counting')}</p>
       )}
       {phaseHas(phase, 'isScheduled') && !desk.obstacle && (
@@ -164,7 +167,7 @@ export function Overview(props: VoteProps): JSX.Element {
 /** All that is seldom done to a vote. */
 export function RareActs(props: VoteProps): JSX.Element {
   const { meeting, desk } = props
-  const { phase, actions, secret, questions, terms } = desk
+  const { phase, actions, questions, terms } = desk
   const isAhead = phaseHas(phase, 'isUnopened')
   const isDraft = phaseHas(phase, 'isHidden')
   const isFinished = phaseHas(phase, 'isFinished')
@@ -190,7 +193,7 @@ export function RareActs(props: VoteProps): JSX.Element {
       {correctionsOf(desk).length > 0 && formLink('correct', t('correct'))}
       {!isAhead && <HandOver {...props} />}
       {!isDraft && !actions.includes('announce') && isReportable && <Report {...props} />}
-      {!secret?.isKeyLost && desk.calledOff === null && <StartingOver {...props} />}
+      {!isLost(desk) && desk.calledOff === null && <StartingOver {...props} />}
       {(isAhead || isFinished) && <Erase {...props} />}
     </MoreMenu>
   )

@@ -1,0 +1,25 @@
+/** A vote that runs at the upgrade has its period from the earliest time at which it can have had a key or an answer. */
+export const secretPeriodTable = `
+  -- When the database held the key of a secret vote, or the answers of one that has only totals.
+  create table plenum.secret_period (
+    -- Under another name than meeting_id, so that the row outlasts an erased vote, as its backups do.
+    vote_id bigint primary key,
+    since timestamptz not null,
+    until timestamptz,
+    -- Set only in an organiser's download, which withholds such answers.
+    are_answers_lost boolean not null default false
+  );
+  insert into plenum.secret_period (vote_id, since)
+  select meeting_id, case when e.statement is null then coalesce(opened_at, now()) else least(planned_at, opened_at) end
+  from plenum.long_vote l left join plenum.election e using (meeting_id)
+  where phase <> 'over' and (e.server_key is not null or (terms ->> 'names' = 'totals'
+    and exists (select from plenum.written_vote where meeting_id = l.meeting_id and choice is not null)))`
+
+/** SQL for the choices of row `t` in a download. */
+export const withheldChoice = `
+  case when t.meeting_id not in (select meeting_id from plenum.long_vote where terms ->> 'names' = 'totals') then t.choice end`
+
+/** SQL for whether a download withholds answers that the vote of row `t` needs for its count. */
+export const losesAnswers = `
+  t.until is null and exists (select from plenum.long_vote l join plenum.written_vote using (meeting_id)
+    where meeting_id = t.vote_id and l.terms ->> 'names' = 'totals' and l.ending is distinct from 'calledOff')`

@@ -1,0 +1,240 @@
+// What a backup holds is read from its rows here, whereas the server goes by its time.
+import assert from 'node:assert/strict'
+import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { after, test } from 'node:test'
+import { freePort } from '../../demo/port.ts'
+import { openBackup } from '../../src/db/backup/file.ts'
+import { listShelved } from '../../src/server/backup-shelf.ts'
+import { decrypted } from '../../src/server/offsite/age.ts'
+import { Association, openAssociation } from '../support/association.ts'
+import { makeElection } from '../support/election.ts'
+import { makeLongVote } from '../support/long-vote.ts'
+import { openMockPlace, s3Error } from '../support/mock-place.ts'
+import { login, password } from '../support/offsite.ts'
+import { enterPost, totals } from '../support/postal.ts'
+import { presenceFolder } from '../support/presence-client.ts'
+import { backUp, confirmReal, restore } from '../support/restore.ts'
+import { runPlenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
+import { verifyBoth } from '../support/verifiers.ts'
+
+const scratch = await presenceFolder()
+const folder = join(scratch, 'backups')
+const flags = ['-rate', '0', '-backups', folder]
+const club = await openAssociation({ after }, flags)
+const [ada, bo, cy] = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => ({ name })))
+const place = await openMockPlace({ after })
+await writeFile(join(scratch, 'typed'), `${password}\n`)
+const { stdout: key } = await runPlenum(
+  ['offsite', place.url, '-user', login, '-s3', 'eu-1', '-dburl', club.db.url],
+  { redirect: `< '${join(scratch, 'typed')}'` },
+)
+const reason = 'It was a slip'
+const refusal = s3Error(403, 'AccessDenied', 'Locked')
+const onlyTotals = () => makeLongVote(club, { chair: ada, terms: { names: 'totals' } })
+
+const secretColumns = { election: 'server_key', written_vote: 'choice', postal_count: 'counts' }
+
+/** The votes of which a backup has the key, an answer or the postal totals. */
+async function secretsIn(file: Buffer): Promise<number[]> {
+  const { entries } = await openBackup(decrypted(Readable.from([file]), async () => key))
+  const votes = new Set<number>()
+  let [meetingAt, secretAt] = [-1, -1]
+  for await (const entry of entries)
+    if ('table' in entry) {
+      meetingAt = entry.table.columns.indexOf('meeting_id')
+      secretAt = entry.table.columns.indexOf(secretColumns[entry.table.name])
+    } else if ('rows' in entry && secretAt >= 0)
+      for (const row of JSON.parse(entry.rows)) if (row[secretAt] !== null) votes.add(Number(row[meetingAt]))
+  return [...votes]
+}
+
+const localNames = async (where = folder) => (await listShelved(where)).map(({ path }) => path)
+
+async function holding(vote: { id: number }, where = folder): Promise<string[]> {
+  const files = new Map(place.files)
+  // The server may delete one meanwhile.
+  for (const path of await localNames(where))
+    await readFile(path).then(
+      (bytes) => files.set(path, bytes),
+      () => null,
+    )
+  const names: string[] = []
+  for (const [name, bytes] of files) if ((await secretsIn(bytes)).includes(vote.id)) names.push(name)
+  return names
+}
+
+/** Skips the pause after the last attempt, unless one is under way. */
+const skipPause = (minutes = 1) => club.db.sql`
+  update plenum.offsite set next_at = now() - make_interval(mins => ${minutes})
+  where next_at < now() + interval '20 minutes'`
+
+const eventually = (what: string, isDone: () => Promise<boolean>, minutes?: number) =>
+  until(what, async () => (await isDone()) || (await skipPause(minutes), false), 60_000)
+
+/** Has a backup sent off-site, which is made in the folder first. Returns its name there. */
+async function sendOne(): Promise<string> {
+  const [{ now }] = await club.db.sql`select now()`
+  const sent = async () =>
+    await club.db.sql`select inventory ->> 'checked' as name from plenum.offsite where copied_at > ${now}`
+  await eventually('a backup was sent', async () => {
+    await club.db
+      .sql`update plenum.offsite set milestone = 'due' where not coalesce(copied_at > ${now}, false)`
+    return (await sent()).length > 0
+  })
+  return (await sent())[0].name
+}
+
+/** An attempt that a stop cuts short would keep the next one waiting for 40 minutes. */
+async function stop(node: Association): Promise<void> {
+  await node.plenum.stop()
+  await club.db.sql`update plenum.offsite set next_at = now()`
+}
+
+const isForgotten = (vote, where?: string) => async () => (await holding(vote, where)).length === 0
+const undeletable = async () =>
+  (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'undeletable')?.values.place
+
+test('each count deletes the backups with its own secrets, and no others', async () => {
+  const beforeAll = await sendOne()
+  const [localBeforeAll] = await localNames()
+  const people = await makeElection(club, { chair: ada })
+  await people.cast(bo, 0)
+  const open = await onlyTotals()
+  const beforeAnswer = await sendOne()
+  await open.cast(bo, 1)
+  // Only the newest six would stay off-site, and one in the folder.
+  for (let more = 0; more < 7; more++) await sendOne()
+  assert.ok(place.files.has(beforeAll) && place.files.has(beforeAnswer))
+  assert.ok((await localNames()).includes(localBeforeAll))
+  assert.equal((await holding(open)).length, 7)
+
+  await open.end()
+  await eventually('the answers are gone', isForgotten(open))
+  assert.ok(place.files.has(beforeAnswer))
+  assert.ok((await holding(people.vote)).some((name) => name.endsWith('.age') && name > beforeAnswer))
+
+  // This vote's last backup from before has the other's key.
+  const later = await onlyTotals()
+  await later.cast(cy, 0)
+  await people.vote.end()
+  await eventually('the key is gone', isForgotten(people.vote))
+  assert.ok(place.files.has(beforeAll) && (await localNames()).includes(localBeforeAll))
+  const ofRunning = await holding(later)
+  assert.ok(['.age', '.plenum'].every((end) => ofRunning.some((name) => name.endsWith(end))))
+
+  await later.desk('calloff', { reason })
+  await eventually('the answers of a vote that was called off are gone', isForgotten(later))
+  assert.deepEqual([...place.hidden.keys(), await undeletable()], [undefined])
+})
+
+test('nothing is deleted off-site until a new backup has been read back from there', async () => {
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  const during = await sendOne()
+  place.fault = () => ({ status: 503 })
+  await vote.end()
+  await eventually('the organisers are told', async () => (await undeletable()) === 'offsite')
+
+  place.fault = ({ method, url }) => method === 'GET' && url.endsWith('.age') && refusal
+  const unread = () =>
+    club.db.sql`select from plenum.offsite where failure is null and inventory -> 'unchecked' <> 'null'`
+  await eventually('one has arrived', async () => (await unread()).length > 0)
+  assert.deepEqual([await holding(vote), await undeletable()], [[during], 'offsite'])
+
+  place.fault = () => false
+  await eventually('it is read back', isForgotten(vote), 20)
+  await eventually('nothing needs the organisers', async () => !(await undeletable()), 20)
+})
+
+test('a backup that cannot be deleted is reported and tried again, after a restart and an erasure too', async () => {
+  const { vote } = await makeElection(club, { chair: ada })
+  const during = await sendOne()
+  const [stuck] = await localNames()
+  await rm(stuck)
+  await mkdir(stuck)
+  place.fault = ({ method }) => method === 'DELETE' && refusal
+  await vote.desk('calloff', { reason })
+  await vote.reaches('over')
+  await eventually('the folder is reported', async () => (await undeletable()) === 'local')
+  await club.plenum.logged(({ event, file }) => event === 'secretBackupKept' && file === stuck)
+
+  await stop(club)
+  assert.equal((await club.run('erase', String(vote.id))).code, 0)
+  await rmdir(stuck)
+  await writeFile(stuck, place.files.get(during))
+  await club.start(flags)
+  await eventually('the folder is clean', async () => !(await localNames()).includes(stuck))
+  await eventually('the place is reported', async () => (await undeletable()) === 'offsite', 20)
+
+  place.fault = ({ url }) => url.includes('versionId') && refusal
+  await eventually('the file is deleted', isForgotten(vote), 20)
+  assert.equal(await undeletable(), 'offsite')
+  place.fault = () => false
+  await eventually('its hidden version is deleted', async () => !(await undeletable()), 20)
+  assert.equal(place.hidden.size, 0)
+})
+
+test('a node that was away at the count cleans its own folder', async (t) => {
+  const ownFolder = join(scratch, 'second')
+  const second = new Association(club.db, `http://127.0.0.1:${await freePort()}`, club.link)
+  t.after(() => second.plenum.kill())
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  await stop(club)
+  await second.start(['-backups', ownFolder])
+  await second.plenum.logged(({ event }) => event === 'backupMade')
+  await stop(second)
+  await club.start(flags)
+  await vote.desk('calloff', { reason })
+  await eventually('the first node is clean', isForgotten(vote))
+  assert.notDeepEqual(await holding(vote, ownFolder), [])
+
+  await stop(club)
+  await second.start(['-backups', ownFolder])
+  await eventually('the second node is clean', isForgotten(vote, ownFolder))
+  assert.notDeepEqual(await localNames(ownFolder), [])
+  await stop(second)
+  await club.start(flags)
+})
+
+test('a download has no hidden answers, and after its restore their vote can only be called off', async () => {
+  const [running, closed, unanswered] = [await onlyTotals(), await onlyTotals(), await onlyTotals()]
+  const byName = await makeLongVote(club, { chair: ada })
+  for (const vote of [running, closed, byName]) await vote.cast(bo, 1)
+  const { vote: postal } = await makeElection(club, { chair: ada, terms: { byPost: true } })
+  const version = await enterPost(postal, [cy], totals([1, 0, 0]))
+  const file = await backUp(club, 'organiser')
+  assert.deepEqual(await secretsIn(await readFile(file)), [byName.id])
+
+  await restore(club, file, { flags: ['-rate', '0'] })
+  // As if the download had been made between the end and the count.
+  await club.db
+    .sql`update plenum.long_vote set phase = 'counting', ending = 'time' where meeting_id = ${closed.id}`
+  await confirmReal(club)
+  const codeOf = async (vote, route: string, body: object) =>
+    (await vote.at(vote.officers, route, body)).json.code
+  assert.equal(
+    (await running.as(cy, 'answers', { answers: [{ item: 1, choice: 0 }] })).json.code,
+    'answersLost',
+  )
+  assert.equal((await running.as(cy, 'json')).json.areAnswersLost, true)
+  await running.timeUp()
+  await running.reaches('interrupted')
+  assert.equal(await codeOf(running, 'count', { reason }), 'answersLost')
+  assert.equal((await postal.desk()).post, undefined)
+  assert.equal(await codeOf(postal, 'postconfirm', { version }), 'keyLost')
+  for (const vote of [running, closed]) {
+    assert.deepEqual(
+      (await vote.desk()).actions.filter((one) => /^(count|extension|paper|calloff)$/.test(one)),
+      ['calloff'],
+    )
+    await vote.desk('calloff', { reason })
+    await vote.reaches('over')
+    assert.match((await vote.minutes('minutes.txt')).text, /The backup lacks this vote’s answers/)
+    assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
+  }
+  await unanswered.cast(cy, 0)
+})

@@ -164,7 +164,7 @@ export const boundaries = [
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/agenda/{joint-words,tree}.ts',
-      'meeting/parts/agenda/standing/{amended,change,data,edits,relations,titles,wording,work-in}.ts',
+      'meeting/parts/agenda/standing/{adopting,amended,change,clashes,data,edits,packed,passages,relations,titles,wording,work-in}.ts',
       'meeting/voting/{ancestors,chosen-terms,item-terms,usual-ballot}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',

@@ -112,7 +112,7 @@ function openApp(doors: readonly ServedDoor[], listener: ListenerName, { log, up
   const app = new Hono()
   const webSockets = createWebSockets(app, log, {
     subprotocols: new Set(doors.flatMap(({ door }) => door.subprotocols ?? [])),
-    maxFrames: new Map(doors.flatMap(({ door, config }) => Object.entries(door.maxFrames?.(config) ?? {}))),
+    maxFrames: doors.flatMap(({ door, config }) => door.maxFrames?.(config) ?? []),
     refused: upgradeRefused(listener),
   })
   return { app, ...webSockets }

@@ -391,6 +391,7 @@ CREATE TABLE plenum.floor (
   meeting_id bigint NOT NULL,
   open boolean NOT NULL DEFAULT true,
   question text,
+  seconds integer,
   PRIMARY KEY (meeting_id)
 );
 
@@ -444,8 +445,14 @@ CREATE TABLE plenum.item (
   was_heading boolean,
   attached_at timestamp with time zone,
   background text,
+  as_moved jsonb,
+  has_fallen boolean,
+  recommends text,
+  recommended_by text,
+  recommended_for text,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
+  CHECK (recommends = ANY (ARRAY[''::text, 'accept'::text, 'reject'::text, 'refer'::text])),
   CHECK (relation = ANY (ARRAY['clause'::text, 'rival'::text, 'independent'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
 );

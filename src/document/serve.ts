@@ -57,5 +57,5 @@ export const documentCode: DoorCode<'one owner a room', DocumentConfig, Hub> = {
     return app
   },
 
-  maxFrames: ({ maxMessage }) => ({ [documentPath]: maxMessage + frameSlack }),
+  maxFrames: ({ maxMessage }) => [{ path: documentPath, max: maxMessage + frameSlack }],
 }

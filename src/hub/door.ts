@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process'
+import type { FrameLimit } from '../edge/sockets/websocket.ts'
 import type { Context, Hono } from 'hono'
 import type { ISql, Sql, TransactionSql } from 'postgres'
 import type { Flag, FlagTable } from '../config/flag.ts'
@@ -285,8 +286,8 @@ export type DoorCode<Way extends Serving, Config = unknown, Hub = DoorHub> = Cod
   Readonly<{
     /** Websocket subprotocols that it speaks. */
     subprotocols?: readonly string[]
-    /** Limits of a client message in bytes, by path, if they differ from the default. */
-    maxFrames?(config: Config): Readonly<Record<string, number>>
+    /** Limits of a client message, if they differ from the default. */
+    maxFrames?(config: Config): readonly FrameLimit[]
     /** Tries the other servers that it can start without. `plenum check` prints the lines. */
     checkOutside?(config: Config, sql: Sql | null): Promise<string[]>
     /** Routes for the operator, served next to status and health. */

@@ -29,6 +29,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
         const page = publicUrl && `${publicUrl}/meeting/${meeting}/${key}`
         const wantsNewestFirst = first === '0' && c.req.query('history') === 'newest'
         const wantsBrief = c.req.query('crowd') === 'brief'
+        const wantsChanges = c.req.query('amendments') === 'changes'
         return (socket) => {
           const client = new Client(socket, deps, {
             screenKey: screen ? key : '',
@@ -36,6 +37,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
             page,
             wantsNewestFirst,
             wantsBrief,
+            wantsChanges,
           })
           const serving = hub()
           if (serving) serving.join({ client, meeting: toId(meeting), key, first: toId(first) })

@@ -372,6 +372,11 @@ const migrations: Migrations = {
   // The highest id of an item that has been deleted from the agenda.
   167: 'alter table plenum.assembly add deleted_item integer not null default 0',
   169: secretPeriodTable,
+  170: `
+  alter table plenum.item add as_moved jsonb, add has_fallen boolean,
+    add recommends text check (recommends in ('', 'accept', 'reject', 'refer')), add recommended_by text, add recommended_for text;
+  -- The speaking time that the chair has set. 0 is no limit.
+  alter table plenum.floor add seconds integer`,
 }
 
 const site: ForeignTables = {

@@ -21,6 +21,8 @@ export type Hub = DoorHub<MeetingStats> & { readonly meetings: MeetingHub }
 
 export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
   subprotocols: [subprotocol],
+  // An amendment has two texts of the greatest length, in any script.
+  maxFrames: () => [{ path: '/ws/meeting/', subprotocol, max: 256 * 1024 }],
 
   async open(node, config, { epoch, onFenced, nodes }) {
     const log: Log = node.log

@@ -9,7 +9,7 @@ import { socketIoPath } from './socketio/routes.ts'
 
 export const presenceCode: DoorCode<'one owner a room', PresenceConfig, PresenceService> = {
   subprotocols: [subprotocol],
-  maxFrames: () => ({ [presencePath]: maxFrame, [socketIoPath]: maxFrame }),
+  maxFrames: () => [presencePath, socketIoPath].map((path) => ({ path, max: maxFrame })),
 
   open: (node, config, ownership) => PresenceService.open(node, config, ownership),
 

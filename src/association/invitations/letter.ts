@@ -10,11 +10,11 @@ import {
   type InvitationTexts,
   isElection,
   itemLine,
-  itemTexts,
   type Notice,
   postTextsIn,
   whenText,
 } from './notice.ts'
+import { bookEntry, bookStyle, entryMarkup } from './motion-book.ts'
 import { blank, factsMarkup, nameAndNumber, paragraphs } from './paper-parts.ts'
 import {
   advanceOffer,
@@ -32,7 +32,7 @@ import { waysToVote } from './ways-to-vote.ts'
 
 // With the page's margin, the address is from 50 to 90 mm below the top, and 25 mm from the left or 110 mm from it.
 // That is in the window of an envelope for a sheet that is folded twice.
-export const letterStyle = `
+export const letterStyle = `${bookStyle}
 .letter article { padding: 0 7mm 0 12mm; font-size: 10pt; line-height: 1.27; }
 .letter article > * + * { margin-top: 3mm; }
 .letter p, .letter li { white-space: pre-line; overflow-wrap: anywhere; }
@@ -76,9 +76,8 @@ function subjectOf(notice: Notice, t: InvitationTexts): string {
 }
 
 function meetingMatter(notice: Notice, notes: ReadonlyMap<number, string>, t: InvitationTexts): Markup {
-  const items = notice.agenda.map(
-    (item) =>
-      markup`<li dir="auto">${itemLine(item)}${paragraphs([...itemTexts(item, t), notes.get(item.id) ?? ''])}</li>`,
+  const items = notice.agenda.map((item) =>
+    entryMarkup(bookEntry(notice, item, t), '', paragraphs([notes.get(item.id) ?? ''])),
   )
   const agenda =
     items.length === 0 ? null : markup`<div><h3>${t('notice.agenda')}</h3><ul>${items}</ul></div>`

@@ -13,6 +13,7 @@ import {
   soleChair,
   termsAbout,
   termSentences,
+  type Recommends,
   usualTerms,
   minutesTexts,
 } from '../../meeting/api.ts'
@@ -77,6 +78,14 @@ export type Notice = Readonly<{
     label: string
     title: string
     text: string
+    kind: string
+    parent: number | null
+    state: string
+    mover: string
+    original?: string
+    recommends?: Recommends
+    recommendedBy?: string
+    recommendedFor?: string
     background?: string | null
     hasMinutes?: boolean
     isElection?: boolean
@@ -141,6 +150,8 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text, 'background', background, 'isElection', kind = 'election',
+          'kind', kind, 'parent', parent_id, 'state', state, 'mover', mover,
+          'recommends', recommends, 'recommendedBy', recommended_by, 'recommendedFor', recommended_for, 'original', coalesce(original_text, ''),
           'hasMinutes', exists (select from plenum.minutes where meeting_id = approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
@@ -287,16 +298,6 @@ export const agendaHeading = ({ vote }: Notice, t: InvitationTexts): string =>
 
 export const itemLine = ({ label, title }: Readonly<{ label: string; title: string }>): string =>
   `${label}${/^\d+$/.test(label) ? '.' : ''} ${title}`
-
-/** What a meeting's invitation says below an item's title. */
-export function itemTexts(
-  { text, background, hasMinutes }: Notice['agenda'][number],
-  t: InvitationTexts,
-): string[] {
-  // "The minutes are approved" alone would read as a fact.
-  const words = hasMinutes && text !== '' ? postTextsIn(t.language)('approval.proposed', { text }) : text
-  return background ? [words, t('notice.background', { background })] : [words]
-}
 
 export const agendaLines = ({ agenda }: Notice): string[] => agenda.map(itemLine)
 

@@ -16,13 +16,13 @@ import {
   type InvitationTexts,
   isElection,
   itemLine,
-  itemTexts,
   lastDayText,
   lastMomentText,
   type Notice,
   postTextsIn,
   textsIn,
 } from '../invitations/notice.ts'
+import { bookEntry, entryLines } from '../invitations/motion-book.ts'
 import {
   advanceOffer,
   deadlineOf,
@@ -116,11 +116,10 @@ async function meetingBody(
     button(t('mail.link'), join),
     headed<MailLine | string>(
       strong(t('notice.agenda')),
-      agenda.flatMap((item) => [
-        itemLine(item),
-        ...itemTexts(item, t).map((text) => indented(text)),
-        indented(notes.get(item.id) ?? ''),
-      ]),
+      agenda.flatMap((item) => {
+        const entry = bookEntry(notice, item, t)
+        return [entry.heading, ...[...entryLines(entry, t), notes.get(item.id) ?? ''].map(indented)]
+      }),
     ),
     papersOf(notice, own, occasion, t),
     deadlineOf(notice, holder, t),

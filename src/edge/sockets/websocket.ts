@@ -17,10 +17,13 @@ const closeTimeoutMs = 5000
 
 export type UpgradeWebSocket = ReturnType<typeof createNodeWebSocket>['upgradeWebSocket']
 
+/** A limit of a client's message in bytes, for the addresses that begin with `path`. It may hold only for one `subprotocol`. */
+export type FrameLimit = Readonly<{ path: string; max: number; subprotocol?: string }>
+
 export type WebSocketOptions = {
   subprotocols: ReadonlySet<string>
-  /** Limits of client message size in bytes, for paths that do not use the default. */
-  maxFrames: ReadonlyMap<string, number>
+  /** Those that differ from the default. */
+  maxFrames: readonly FrameLimit[]
   /** Reports upgrades that are refused before routing. */
   refused: (reason: 'malformed' | 'no websocket', peer: string) => void
 }
@@ -126,13 +129,17 @@ function forgetFailedUpgrades(wss: WebSocketServer): void {
 /**
  * Sets the size limit per path. This works because `ws` reads its options synchronously during the upgrade.
  */
-function limitFrames(wss: WebSocketServer, maxFrames: ReadonlyMap<string, number>): void {
+function limitFrames(wss: WebSocketServer, maxFrames: readonly FrameLimit[]): void {
   wss.options.maxPayload = defaultMaxFrame
-  if (maxFrames.size === 0) return
+  if (maxFrames.length === 0) return
   const handleUpgrade = wss.handleUpgrade.bind(wss)
   wss.handleUpgrade = (request, socket, head, done) => {
-    const [path = ''] = request.url?.split('?', 1) ?? []
-    wss.options.maxPayload = maxFrames.get(path) ?? defaultMaxFrame
+    const { url = '', headers } = request
+    const offers = headers['sec-websocket-protocol'] ?? ''
+    const limit = maxFrames.find(
+      ({ path, subprotocol = '' }) => url.startsWith(path) && offers.includes(subprotocol),
+    )
+    wss.options.maxPayload = limit?.max ?? defaultMaxFrame
     handleUpgrade(request, socket, head, done)
   }
 }

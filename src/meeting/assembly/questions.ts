@@ -18,7 +18,7 @@ import { quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
 import { declarationRefusal, findReplaced } from '../parts/declared/put.ts'
 import { subjectIn } from '../parts/declared/subjects.ts'
-import { wordLines } from '../voting/word-lines.ts'
+import { putLines } from '../parts/agenda/put-lines.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../model/rejections.ts'
@@ -209,7 +209,7 @@ function withAttendance(
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),
-      ...wordLines(number, { ...draft, ...words }),
+      ...putLines(assembly.parts.agenda, number, { ...draft, ...words }),
       ...agreedLines(meeting, by, number, agreed),
       ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ],

@@ -228,16 +228,20 @@ export const pictureOfAssembly = (meeting: Meeting): Buffer =>
   ])
 
 /** Returns a screen's initial assembly frames, which contain no names. */
-export function greetScreenInAssembly(meeting: Meeting, wallAt: WallAt): Buffer[] {
+export function greetScreenInAssembly(meeting: Meeting, wallAt: WallAt, wantsChanges?: boolean): Buffer[] {
   const data = meeting.assembly && assemblyData(meeting.assembly)
-  return [...(data ? [assemblyFrame(data)] : []), ...greeterOfParts(meeting, wallAt)(null)]
+  return [...(data ? [assemblyFrame(data)] : []), ...greeterOfParts(meeting, wallAt)(null, wantsChanges)]
 }
 
 /** Returns a builder of a joining member's assembly frames: those after `welcome`, and those after the poll. */
 export function greeterInAssembly(
   meeting: Meeting,
   wallAt: WallAt,
-): (member: MemberId, format: Member['format']) => { before: Buffer[]; after: Buffer[] } {
+): (
+  member: MemberId,
+  format: Member['format'],
+  wantsChanges?: boolean,
+) => { before: Buffer[]; after: Buffer[] } {
   const { assembly, attendees, poll } = meeting
   const data = assembly && assemblyData(assembly)
   if (!assembly) return () => ({ before: [], after: [] })
@@ -249,14 +253,14 @@ export function greeterInAssembly(
   const papers = poll?.secret?.papers
   const drawnBy = (member: MemberId): Paper[] =>
     poll && papers ? boundTo(poll.ledger, member).flatMap((of) => papers.get(of) ?? []) : []
-  return (member, format) => {
+  return (member, format, wantsChanges) => {
     if (format === 'stock') return { before: [], after: [] }
     const unsigned = unsignedOf?.(member)
     return {
       before: [
         ...(data ? [assemblyFrame(data)] : []),
         mandatesFrame(mandatesOf(attendees.get(member)?.admin ? 'all' : member)),
-        ...greetOfParts(member),
+        ...greetOfParts(member, wantsChanges),
       ],
       after: [
         ...(votesOf ? [votesFrame(votesOf(member))] : []),

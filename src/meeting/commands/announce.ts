@@ -354,7 +354,7 @@ function greeter(
     const hello = { ...server, now: server.wallClock() }
     const welcome = format === 'v1' ? [welcomeFrame(meeting, member, hello, data)] : []
     const howMany = format === 'v1' && meeting.crowd.isOne && !admin ? [hereFrame(meeting)] : []
-    const { before, after } = greetInAssembly(member, format)
+    const { before, after } = greetInAssembly(member, format, one.wantsChanges)
     return {
       frames: [...welcome, usersFor(member, admin)[format], ...howMany, ...before, ...known.rest, ...after],
       behind: known.isBehind ? Math.min(first, meeting.lastLine.id) : null,
@@ -368,6 +368,7 @@ export function greetScreen(
   meeting: Meeting,
   format: Member['format'],
   now: Millis,
+  wantsChanges?: boolean,
 ): Buffer[] {
   const { poll } = meeting
   const hello = { ...server, now: server.wallClock() }
@@ -376,7 +377,7 @@ export function greetScreen(
       ? [
           welcomeFrame(meeting, null, hello, meetingData(meeting)),
           hereFrame(meeting),
-          ...greetScreenInAssembly(meeting, wallFrom(server, now)),
+          ...greetScreenInAssembly(meeting, wallFrom(server, now), wantsChanges),
         ]
       : []),
     statusFrame(meeting),

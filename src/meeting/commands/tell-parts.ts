@@ -5,6 +5,7 @@ import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import type { PartEvent } from '../assembly/data.ts'
 import type { WallAt } from '../model/part.ts'
+import { packed } from '../parts/agenda/standing/packed.ts'
 import { partNames, parts } from '../assembly/parts.ts'
 
 /** Sends a frame to a member, if they are connected with `plenum.v1`. */
@@ -15,21 +16,26 @@ export function tellOne({ attendees }: Meeting, member: MemberId, frame: () => B
 }
 
 /** Encodes each event once. */
-function encoder(): (event: PartEvent) => Buffer {
+function encoder(dataOf = (event: PartEvent): PartEvent['data'] => event.data): (event: PartEvent) => Buffer {
   const frames = new Map<PartEvent, Buffer>()
   return (event) => {
-    const frame = frames.get(event) ?? eventFrame(event.type, event.data)
+    const frame = frames.get(event) ?? eventFrame(event.type, dataOf(event))
     frames.set(event, frame)
     return frame
   }
 }
 
 /** Returns a builder of the parts' frames for a joining member, or for a screen (null). */
-export function greeterOfParts(meeting: Meeting, wallAt: WallAt): (member: MemberId | null) => Buffer[] {
+export function greeterOfParts(
+  meeting: Meeting,
+  wallAt: WallAt,
+): (member: MemberId | null, wantsChanges?: boolean) => Buffer[] {
   if (!isInAssembly(meeting)) return () => []
   const greeters = partNames.map((name) => parts[name].greet(meeting, wallAt))
-  const encode = encoder()
-  return (member) => greeters.flatMap((greet) => greet(member).map(encode))
+  const whole = encoder()
+  const withChanges = encoder((event) => (event.type === 'agenda' ? packed(event.data) : event.data))
+  return (member, wantsChanges) =>
+    greeters.flatMap((greet) => greet(member).map(wantsChanges ? withChanges : whole))
 }
 
 /** Returns the parts' events for a fact. A null fact means a reload, after which everybody gets the full state. */

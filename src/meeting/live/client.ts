@@ -44,6 +44,7 @@ export type Visit = {
   page?: string | null
   wantsNewestFirst?: boolean
   wantsBrief?: boolean
+  wantsChanges?: boolean
 }
 
 const maxEarlyLength = 64 * 1024
@@ -69,6 +70,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   wantsNewestFirst: boolean
   /** Whether in a crowd it does without the lines that list voters and proxies. */
   readonly wantsBrief: boolean
+  readonly wantsChanges: boolean
   /** Whether its page has said that it is hidden. */
   isAsleep = false
   behind: number | null = null
@@ -96,6 +98,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
       page = null,
       wantsNewestFirst = false,
       wantsBrief = false,
+      wantsChanges = false,
     }: Visit = {},
   ) {
     this.socket = socket
@@ -105,6 +108,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.booth = isBooth ? hashOf(screenKey) : undefined
     this.wantsNewestFirst = wantsNewestFirst && this.format === 'v1'
     this.wantsBrief = wantsBrief && this.format === 'v1'
+    this.wantsChanges = wantsChanges
     this.#deps = deps
     this.#page = this.format === 'stock' ? page : null
   }

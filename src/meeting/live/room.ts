@@ -337,7 +337,9 @@ export class MeetingRoom implements ClientRoom {
     if (!client || !view) return
     this.#screens.begun(client)
     this.#replica.subscribe(client, view.lastLine.id)
-    client.socket.write(greetScreen(this.#server, view, client.format, this.#deps.clock()))
+    const frames = greetScreen(this.#server, view, client.format, this.#deps.clock(), client.wantsChanges)
+    client.socket.allowBacklog(frames.reduce((sum, { length }) => sum + length, 0))
+    client.socket.write(frames)
     if (client.booth !== undefined) client.socket.write(greetBooth(view))
     client.joined('screen')
   }

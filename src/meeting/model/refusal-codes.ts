@@ -567,6 +567,10 @@ export const refusalCodes = {
     'The text of the motion has changed meanwhile',
     "`amend`, whose `original` is not the motion's text",
   ),
+  notOvertaken: forPeople(
+    'The words that this amendment changes are still in the motion',
+    '`reword`, `fall`',
+  ),
   amendsNothing: forPeople('This amendment changes nothing in the text', '`amend`'),
   amendmentFirst: forPeople(
     'An amendment is to be put first: put it to the vote, or withdraw it',

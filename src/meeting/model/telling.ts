@@ -32,5 +32,7 @@ export type Member = {
   format: 'stock' | 'v1'
   first: number
   wantsBrief: boolean
+  /** Whether its greeting has amendments as edits, and not as whole texts. */
+  wantsChanges?: boolean
   behind: number | null
 }

@@ -1,7 +1,7 @@
 // The words that a vote puts. Pages import this file, so it must import nothing server-only.
 
-/** In characters: a vote's text, or all of its wordings together. */
-export const maxWords = 10_000
+/** In characters: an item's text, a vote's text, or all of its wordings together. */
+export const maxWords = 40_000
 
 export const purposes = ['motion', 'clause', 'amendment', 'choice', 'side'] as const
 

@@ -52,15 +52,15 @@ suite('a motion’s background', async () => {
 
   test('it has the limit of a text, and counts towards those of proposals and of the agenda', async () => {
     const { meeting, phones } = await call({ items: [], online: ['Bo', 'Cy'] })
-    const long = { title: 'Lights', background: 'x'.repeat(10_000) }
+    const long = { title: 'Lights', background: 'x'.repeat(30_000) }
     assert.match(
-      await ask(meeting.desk, { type: 'item', ...long, background: 'x'.repeat(10_001) }),
-      /10,?000/,
+      await ask(meeting.desk, { type: 'item', ...long, background: 'x'.repeat(40_001) }),
+      /40,?000/,
     )
     for (const name of ['Bo', 'Bo', 'Cy', 'Cy'])
       assert.equal(await ask(phones[name], { type: 'motion', ...long }), 'done')
     assert.match(await ask(phones.Bo, { type: 'motion', ...long }), /proposals/)
     await meeting.give(...Array.from({ length: 5 }, () => ({ type: 'item', ...long })))
-    assert.match(await ask(meeting.desk, { type: 'item', ...long }), /100,?000/)
+    assert.match(await ask(meeting.desk, { type: 'item', ...long }), /300,?000/)
   })
 })

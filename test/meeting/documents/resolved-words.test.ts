@@ -79,7 +79,7 @@ test('a chosen wording is resolved, and cannot be changed unnoticed', async () =
     wordings: ['All go by bus.', 'All go by boat.'],
   }
   assert.match(await meeting.put({ ...rivals, question: 'How?', wordings: ['One'] }), /wordings/)
-  assert.match(await meeting.put({ question: 'How?', text: 'x'.repeat(10_001) }), /10000/)
+  assert.match(await meeting.put({ question: 'How?', text: 'x'.repeat(40_001) }), /40000/)
   await meeting.decide('How?', 1, rivals)
   const listed = await meeting.finish()
   assert.deepEqual(

@@ -235,7 +235,7 @@ test('a motion reaches chair and organisers, and its mover hears what became of 
     (await readWaitingMotions(sql)).map(({ mover }) => mover),
     ['Ben'],
   )
-  assert.match(await ask(own, { type: 'motion', title: 'Long', text: 'x'.repeat(10_001) }), /at most 10000/)
+  assert.match(await ask(own, { type: 'motion', title: 'Long', text: 'x'.repeat(40_001) }), /at most 40000/)
   assert.equal(await ask(own, { type: 'item', item: 3, state: 'planned' }), 'Permission denied')
   await give({ type: 'item', item: 3, state: 'planned' })
   assert.deepEqual(await subjects(), [`Motion on the agenda: ${title} (Ben)`])

@@ -17,7 +17,6 @@ import {
   factLines,
   type InvitationTexts,
   itemLine,
-  itemTexts,
   type LongVote,
   type Notice,
   type PostTexts,
@@ -26,6 +25,7 @@ import {
 } from '../../invitations/notice.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
+import { bookEntry, bookStyle, entryMarkup } from '../../invitations/motion-book.ts'
 import { footerOf } from './footer.ts'
 import { type Absence, heldLines, proxyLabel } from '../../invitations/absence.ts'
 import { apologyButton } from './apology-button.ts'
@@ -57,7 +57,7 @@ footer a { display: grid; align-items: center; min-width: 44px; min-height: 44px
 .written { white-space: pre-line; }
 .soft { color: var(--soft); }
 .fault { color: var(--danger); font-weight: 600; }
-`
+${bookStyle}`
 
 export type Page = Readonly<{ title: string; header?: HeaderContent; body: Markup; help?: string | null }>
 
@@ -151,9 +151,7 @@ export function linkPage(
   const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
     item.hasMinutes
       ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}&amp;form=short">${itemLine(item)}</a></li>`
-      : markup`<li dir="auto">${itemLine(item)}${itemTexts(item, t)
-          .filter(Boolean)
-          .map((text) => markup`<p class="written soft">${text}</p>`)}</li>`,
+      : entryMarkup(bookEntry(notice, item, t), 'written soft'),
   )
   const papers = (vote?.isDraft ? [] : notice.papers).map(
     (paper) =>

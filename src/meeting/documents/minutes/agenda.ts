@@ -4,12 +4,13 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
-import { changesOf } from './changes.ts'
+import { changeBlocks, numberedBlocks } from './changes.ts'
 import { adoptedText, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf } from './entries.ts'
 import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
 import { printEntries } from './print-entries.ts'
+import { recommendationText } from './recommendation.ts'
 import { noteBlock } from './timed-notes.ts'
 import { voteBlocks } from './vote.ts'
 import type { Vote } from './votes.ts'
@@ -40,6 +41,7 @@ export function agenda(
     ...written(t('movedTitle'), item.movedTitle ?? ''),
     ...movedText(item, votesOn(item), t),
     ...written(t('background'), item.background ?? ''),
+    ...written('', recommendationText(item, t)),
     ...lines(item.backgroundSent === undefined ? [] : [t('background.changed')]),
     ...written(t('background.sent'), item.backgroundSent ?? ''),
     ...lines(
@@ -93,20 +95,23 @@ export function headingOf(
 }
 
 function movedText(
-  { kind, text, moved, original }: MinutesItem,
+  { kind, text, moved, original, asMoved }: MinutesItem,
   votes: readonly Vote[],
   t: MinutesTexts,
 ): Block[] {
-  const first = moved ?? text
-  if (original !== undefined) {
+  const first = moved ?? asMoved?.text ?? text
+  if (original !== undefined)
     return [
-      ...written(t('asMoved'), text === first ? '' : first),
-      { type: 'text', label: t('change'), pieces: changesOf(original, text) },
+      ...(text === first && !asMoved
+        ? []
+        : changeBlocks(t('asMoved'), asMoved?.original ?? original, first, t)),
+      ...lines(asMoved ? [t('overtaken.reworded')] : []),
+      ...changeBlocks(t('change'), original, text, t),
     ]
-  }
   if (first === text && votes.some((vote) => adoptedText(vote) === text))
-    return written(t('asMovedAndDecided'), text)
-  return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
+    return numberedBlocks(t('asMovedAndDecided'), text)
+  if (kind === 'motion') return numberedBlocks(t('asMoved'), first)
+  return written(first === text ? '' : t('asMoved'), first)
 }
 
 function amendedText(
@@ -115,7 +120,7 @@ function amendedText(
   votes: readonly Vote[],
   t: MinutesTexts,
 ): Block[] {
-  if ((item.moved ?? item.text) === item.text) return []
+  if ((item.moved ?? item.text) === item.text || item.original !== undefined) return []
   const adopted = votes.filter(isAdopted)
   const last = adopted.findLast((vote) => vote.item === item && vote.isOnWhole)?.poll
   if (last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text)

@@ -1,20 +1,43 @@
-import { diffArrays } from 'diff'
-import { tokensOf } from '../../parts/agenda/standing/edits.ts'
-import type { Piece } from './block.ts'
+// Amendments and long motions, for the minutes and the invitation.
 
-/** The work grows with the square of the changed words, and beyond this their marks would help no reader. */
-const maxEditLength = 400
+import {
+  isNumbered,
+  paragraphsOf,
+  type Passage,
+  passagesOf,
+  placeValues,
+} from '../../parts/agenda/standing/passages.ts'
+import { type Block, type Piece, written } from './block.ts'
+import type { MinutesTexts } from './wording.ts'
 
-/** A text with its changes marked word by word. A text that was written anew is marked as a whole. */
-export function changesOf(before: string, after: string): Piece[] {
-  const changes = diffArrays(tokensOf(before), tokensOf(after), { maxEditLength })
-  if (!changes)
-    return [
-      { text: before, mark: 'removed' },
-      { text: after, mark: 'added' },
-    ]
-  return changes.map(({ value, added, removed }) => ({
-    text: value.join(''),
-    mark: added ? 'added' : removed ? 'removed' : 'same',
+/** `label` names its paragraphs. It is empty in a text without numbers. */
+export type MarkedPassage = Readonly<{ label: string; pieces: Piece[] }>
+
+const marked = ({ pieces }: Passage): Piece[] =>
+  pieces
+    .flatMap(({ kept, struck, added }): Piece[] => [
+      { text: kept, mark: 'same' },
+      { text: struck, mark: 'removed' },
+      { text: added, mark: 'added' },
+    ])
+    .filter(({ text }) => text !== '')
+
+export const markedPassages = (before: string, after: string, t: MinutesTexts): MarkedPassage[] =>
+  passagesOf(before, after).map((passage) => ({
+    label: passage.place ? t('place', placeValues(passage.place)) : '',
+    pieces: marked(passage),
   }))
+
+export const changeBlocks = (label: string, before: string, after: string, t: MinutesTexts): Block[] =>
+  markedPassages(before, after, t).map(({ label: place, pieces }) => ({
+    type: 'text',
+    label: [label, place].filter(Boolean).join(' · '),
+    pieces,
+  }))
+
+/** A motion's text, with the numbers by which its amendments name the paragraphs. */
+export function numberedBlocks(label: string, text: string): Block[] {
+  if (!isNumbered(text)) return written(label, text)
+  const numbered = paragraphsOf(text).map((paragraph, n) => `¶ ${n + 1}\u2003${paragraph}`)
+  return written(label, `\n${numbered.join('\n')}`)
 }

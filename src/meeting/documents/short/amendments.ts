@@ -2,6 +2,7 @@
 
 import { type Passage, replacementsIn } from '../../minutes/changed-words.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
+import { isNumbered, passagesOf, placeValues } from '../../parts/agenda/standing/passages.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { isAdopted } from '../minutes/decisions.ts'
 import type { ShortWording } from './texts.ts'
@@ -11,17 +12,35 @@ function replacementText({ before, after }: Passage, { short }: ShortWording): s
   return after === '' ? short('amendment.strike', { before }) : short('amendment.replace', { before, after })
 }
 
-function changeText({ original }: MinutesItem, after: string, wording: ShortWording): string {
-  const changes = original ? replacementsIn({ before: original, after }) : []
-  return changes.map((change) => replacementText(change, wording)).join(' ')
+function changeText(before: string | undefined, after: string, wording: ShortWording): string {
+  const { t } = wording
+  const replacements = (change: Passage): string =>
+    replacementsIn(change)
+      .map((one) => replacementText(one, wording))
+      .join(' ')
+  if (!before || !isNumbered(before)) return before ? replacements({ before, after }) : ''
+  const passages = passagesOf(before, after, Infinity).map(({ place, pieces }) => {
+    const side = (name: 'struck' | 'added'): string => pieces.map((one) => one.kept + one[name]).join('')
+    const text =
+      side('struck') === ''
+        ? wording.short('amendment.insert', { after: side('added') })
+        : replacements({ before: side('struck'), after: side('added') })
+    return place ? t('labelled', { label: t('place', placeValues(place)), text }) : text
+  })
+  return passages.join('\n')
 }
 
 export const amendmentText = (item: MinutesItem, wording: ShortWording): string =>
-  changeText(item, item.text, wording) || [item.title, item.text].filter(Boolean).join('\n')
+  changeText(item.original, item.text, wording) || [item.title, item.text].filter(Boolean).join('\n')
 
-/** What a member had sent in, if an officer has edited it since. Otherwise it is empty. */
-export const amendmentAsSent = (item: MinutesItem, wording: ShortWording): string =>
-  item.isProposal && item.moved && item.moved !== item.text ? changeText(item, item.moved, wording) : ''
+/** What a member had sent in, if an officer has edited it since, or what was moved against an earlier text. Otherwise it is empty. */
+export function amendmentAsSent(item: MinutesItem, wording: ShortWording): string {
+  const { asMoved, isProposal, text } = item
+  const moved = item.moved ?? asMoved?.text ?? text
+  return asMoved || (isProposal && moved !== text)
+    ? changeText((asMoved ?? item).original, moved, wording)
+    : ''
+}
 
 /** Whether the carried amendments, one after the other, lead from a motion as it was moved to its last text. */
 export function followsFromAmendments({ id, moved, text }: MinutesItem, wording: ShortWording): boolean {

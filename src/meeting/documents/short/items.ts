@@ -4,6 +4,7 @@ import { backingText } from '../../long/participation/nomination-words.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
+import { isNumbered } from '../../parts/agenda/standing/passages.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { ownQuestion } from '../decision/decision.ts'
 import { announcement } from '../minutes/announced.ts'
@@ -15,6 +16,7 @@ import { isPutIn } from '../minutes/joint.ts'
 import { participationTexts } from '../minutes/long.ts'
 import { nominees } from '../minutes/nominees.ts'
 import { printEntries } from '../minutes/print-entries.ts'
+import { recommendationText } from '../minutes/recommendation.ts'
 import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
@@ -54,6 +56,7 @@ function amendmentBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   return [
     ...written(label, amendmentText(item, wording)),
     ...written(wording.t('asMoved'), amendmentAsSent(item, wording)),
+    ...lines(item.asMoved ? [wording.t('overtaken.reworded')] : []),
     ...lines(backingTexts({ ...item, mover: '' }, wording)),
   ]
 }
@@ -90,7 +93,7 @@ function textBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     return isPutByTitle ? [] : written(t('asMoved'), item.title)
   }
   const isInChoice = votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
-  const words = followsFromAmendments(item, wording) ? item.text : moved
+  const words = followsFromAmendments(item, wording) || isNumbered(moved) ? item.text : moved
   if (isPrintedAtVote(words, item, votes) && !isInChoice) return []
   return item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
 }
@@ -134,6 +137,7 @@ function openingBlocks(item: MinutesItem, wording: ShortWording): Block[] {
     ...lines(isMovedAfterNotes(item) ? [] : backingTexts(item, wording)),
     ...originBlocks(item, t),
     ...textBlocks(item, wording),
+    ...typed(recommendationText(item, t)),
     ...asides(papers.length > 0 ? [t('labelled', { label: t('attached'), text: papers.join(', ') })] : []),
     ...asides(sinceSentTexts(item.approves, t).slice(0, wording.isForOutsiders ? 1 : undefined)),
     ...nominationBlocks(item, wording),

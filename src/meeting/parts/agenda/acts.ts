@@ -34,6 +34,8 @@ function lateChangeOf(agenda: Agenda, item: Item, by: string): ItemAct | null {
   const known = itemOf(agenda, item.id)
   if (!known?.label) return item.label === '' ? null : { type: 'added', by }
   if (isUndivided(agenda, known, item)) return { type: 'undivided', by }
+  // The item itself says that it was worded against a changed text, or has got its own words back.
+  if (known.asMoved !== item.asMoved) return null
   const { title, text } = known
   return title === item.title && text === item.text ? null : { type: 'reworded', by, title, text }
 }

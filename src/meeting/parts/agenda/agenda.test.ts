@@ -269,20 +269,22 @@ test('members propose items, and the chair and the secretary decide', () => {
 
 test('members cannot fill up the agenda, and the data sent to a chair on joining is limited', () => {
   const { meeting, ask } = agendaOf('open')
-  const text = 'x'.repeat(9000)
+  const text = 'x'.repeat(27_000)
   const propose = (id: number) => ask({ type: 'propose', title: 'Fees', text }, { ...eve, id })
   for (const id of [10, 10, 10, 11, 11]) assert.deepEqual(propose(id), [])
   const enough = 'There are too many proposals already: please tell the chair yours'
   assert.equal(propose(11), enough)
-  // A declined proposal still counts against the limit.
-  ask({ type: 'item', item: 1, state: 'withdrawn' })
+  // A declined proposal frees the allowance of all, but not that of its mover.
+  for (const item of [1, 2]) ask({ type: 'item', item, state: 'withdrawn' })
   assert.equal(propose(10), enough)
-  ask({ type: 'item', item: 2, state: 'planned' })
-  assert.deepEqual(propose(10), [])
-  for (let n = 0; n < 4; n++) assert.deepEqual(ask(add('Budget', { text })), [])
+  for (const id of [11, 12]) assert.deepEqual(propose(id), [])
+  for (const item of [4, 5, 6]) ask({ type: 'item', item, state: 'withdrawn' })
+  for (const id of [13, 14]) assert.deepEqual(propose(id), [])
+  assert.equal(propose(15), enough)
+  assert.deepEqual(ask(add('Budget', { text })), [])
   assert.equal(
-    ask(add('Budget', { text: 'x'.repeat(10_000) })),
-    'The texts of all items are too long together, at most 100000 characters',
+    ask(add('Budget', { text: 'x'.repeat(30_000) })),
+    'The texts of all items are too long together, at most 300000 characters',
   )
 
   const write = (item: number) => ask({ type: 'item', item, notes: 'x'.repeat(20_000) })
@@ -293,10 +295,10 @@ test('members cannot fill up the agenda, and the data sent to a chair on joining
   assert.equal(meeting.assembly.parts.agenda.length, 11)
 })
 
-test('an agenda has at most 200 items', () => {
+test('an agenda has at most 400 items', () => {
   const { ask } = agendaOf('pending')
-  for (let n = 0; n < 200; n++) assert.deepEqual(ask(add(`Item ${n}`)), [])
-  assert.equal(ask(add('One more')), 'Too many items, at most 200')
+  for (let n = 0; n < 400; n++) assert.deepEqual(ask(add(`Item ${n}`)), [])
+  assert.equal(ask(add('One more')), 'Too many items, at most 400')
 })
 
 test('a prepared question is nested no deeper than other questions, and has no characters that cannot be stored', () => {
@@ -466,7 +468,7 @@ test('an import adds all of its items or none, and until the opening may replace
   const items = (...titles: string[]) => ({ type: 'items', items: titles.map((title) => ({ title })) })
   assert.equal(ask(items('Fees'), eve), 'Permission denied')
   assert.equal(ask(items('Fees', ' ')), 'An item needs a title')
-  assert.equal(ask(items(...Array<string>(201).fill('Fees'))), 'Too many items, at most 200')
+  assert.equal(ask(items(...Array<string>(401).fill('Fees'))), 'Too many items, at most 400')
   assert.deepEqual(listed(meeting), [])
   ask(items('Fees', 'Trip'))
   ask({ type: 'item', item: 1, kind: 'motion', text: 'Ten.', notes: 'Ask Eve' })

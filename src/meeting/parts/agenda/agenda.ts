@@ -5,12 +5,13 @@ import { both, type Change } from '../../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../../model/part.ts'
 import type { Attendee, InAssembly, Meeting } from '../../model/view.ts'
 import { hasOffice } from '../office/data.ts'
-import type { AgendaData } from './data.ts'
+import type { AgendaData, ItemNews } from './data.ts'
 import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
-import { amendmentOf } from './amendment.ts'
+import { settleOvertaken } from './overtaken.ts'
+import { amendmentAfter, amendmentOf } from './amendment.ts'
 import { followUp } from './follow-up.ts'
 import { withTieEnded } from './tie-withdrawal.ts'
 import { changeCandidates } from './candidates.ts'
@@ -28,6 +29,7 @@ import {
   NominateFields,
   ProposalFields,
   RemoveFields,
+  RewordFields,
   StandFields,
   TaskFields,
 } from './protocol.ts'
@@ -202,9 +204,11 @@ export function rewind(before: Agenda): Change {
 function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): Change | Rejection {
   const before = assembly.parts.agenda
   const waiting = before.filter((item) => item.proposed && item.by === by.id && item.state === 'planned')
-  // A motion has a deadline, so it must not depend on when the chair answers the earlier ones.
-  const isExempt = patch.kind === 'motion' && hasProposedLittle(before, by.id)
+  // A motion or an amendment may have a deadline, so it must not depend on when the chair answers the earlier ones.
+  const isExempt = patch.kind !== undefined && hasProposedLittle(before, by.id)
   if (waiting.length >= maxProposals && !isExempt) return enough
+  const answered = before.filter(({ proposed }) => !proposed)
+  if (!hasProposedLittle(answered, by.id)) return refuse('tooManyProposals')
   return become(
     before,
     proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending', nextItemId(assembly)),
@@ -229,8 +233,9 @@ export const isAtDesk = ({ assembly }: Meeting, { id, admin }: Attendee): boolea
 function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {
   const { assembly, poll, state } = meeting
   const before = assembly.parts.agenda
-  const fields = amendmentOf(before, moved, itemAsked(before, poll, moved.item))
-  if (isRejection(fields)) return fields
+  const amendment = amendmentOf(before, moved, itemAsked(before, poll, moved.item))
+  if (isRejection(amendment)) return amendment
+  const fields = { ...amendment, before: amendmentAfter(before, amendment) }
   if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
   const { mover = '', seconder } = moved
   return become(
@@ -287,6 +292,12 @@ function itemsConcerned(agenda: Agenda, { item, items = [] }: Count): Item[] {
   return agenda.filter((one) => one.id === parent || [own, below, rivals].some((list) => list.includes(one)))
 }
 
+/** A vote changes no text, and a motion's amendments together can have megabytes. */
+function resultNews(item: Item): ItemNews {
+  const { text: _text, original: _original, background: _background, ...news } = itemData(item)
+  return news
+}
+
 function tellItems(meeting: InAssembly, changed: Changed): PartTelling[] {
   const { order, isMoved, shown } = changed
   const forDesk = deskNews(meeting.assembly, changed)
@@ -303,7 +314,7 @@ function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
   if (fact.type === 'part' && fact.part === 'agenda') return tellItems(meeting, fact.fact)
   const count = countEndedBy(fact, meeting)
   if (count)
-    return [{ to: 'everyone', event: eventOf({ items: itemsConcerned(agenda, count).map(itemData) }) }]
+    return [{ to: 'everyone', event: eventOf({ items: itemsConcerned(agenda, count).map(resultNews) }) }]
   return (mayChangeDesk(fact) && agenda.length > 0) || mayChangeTerms(agenda, fact)
     ? [{ to: atDesk(meeting), event: eventOf({ items: deskItems(meeting.assembly) }) }]
     : []
@@ -323,6 +334,8 @@ export const agenda: Part<'agenda'> = {
     },
     motion: { for: 'everybody', read: reading(MotionFields, (moved) => ({ type: 'motion', ...moved })) },
     amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
+    reword: { for: 'chair', read: reading(RewordFields, (words) => ({ type: 'reword', ...words })) },
+    fall: { for: 'chair', read: reading(RemoveFields, ({ item }) => ({ type: 'fall', item })) },
     unpropose: { for: 'everybody', read: reading(RemoveFields, ({ item }) => ({ type: 'unpropose', item })) },
     removeitem: {
       for: 'secretary',
@@ -366,6 +379,13 @@ export const agenda: Part<'agenda'> = {
         return unpropose(meeting, by, command.item)
       case 'amend':
         return amend(meeting, by, command)
+      case 'reword':
+      case 'fall': {
+        const before = meeting.assembly.parts.agenda
+        const asked = itemAsked(before, meeting.poll, command.item)
+        const changed = meeting.state === 'open' ? settleOvertaken(before, command, asked) : notOpen
+        return isRejection(changed) ? changed : become(before, changed.agenda, changed.lines)
+      }
       case 'removeitem': {
         const before = meeting.assembly.parts.agenda
         return meeting.state === 'pending' ? become(before, removeItem(before, command.item)) : isFixedItem

@@ -13,6 +13,9 @@ import {
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import { wordsOf } from './standing/edits.ts'
+import { positionOf } from './standing/clashes.ts'
+import { isNumbered } from './standing/passages.ts'
+import { amendedMotion } from './tree.ts'
 import { isMadeFrom } from './standing/titles.ts'
 import { changeOf, quoted } from './standing/change.ts'
 
@@ -32,9 +35,9 @@ function undoesClause(agenda: Agenda, motion: Item, text: string): boolean {
 /** The fields of the amendment that would give a motion this text. `asked` is the item being voted on. */
 export function amendmentOf(
   agenda: Agenda,
-  { item, text, original, title }: Amending,
+  { item, text, original, title, background }: Amending,
   asked: number | null,
-): Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original'> | Rejection {
+): Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'background'> | Rejection {
   const motion = itemOf(agenda, item)
   if (!motion || !isOn(motion)) return noItem
   if (motion.kind !== 'motion') return noMotion
@@ -43,10 +46,31 @@ export function amendmentOf(
   if (original !== undefined && original !== motion.text && original !== wordingOf(motion)) return isOutdated
   if (undoesClause(agenda, motion, text)) return refuse('clauseAmended')
   const edited = original ?? motion.text
-  const change = changeOf(edited, text)
-  if (change === null) return changesNothing
+  const usual = usualTitle(motion, edited, text)
+  if (usual === null) return changesNothing
+  return {
+    ...{ kind: 'amendment', parent: item, title: title ?? usual, text, original: edited },
+    ...(background && { background }),
+  }
+}
+
+/** Null if the amendment changes nothing. */
+export function usualTitle(motion: Item, original: string, text: string): string | null {
+  const change = changeOf(original, text)
+  if (change === null) return null
   // A title that is the motion's wording would stand beside the amendment's outcome.
-  const isTitleEdited = isMadeFrom(motion.title, edited) || titleOf(motion) !== motion.title
-  const usual = foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
-  return { kind: 'amendment', parent: item, title: title ?? usual, text, original: edited }
+  const isTitleEdited = isMadeFrom(motion.title, original) || titleOf(motion) !== motion.title
+  return foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
+}
+
+/** A long motion's amendments stand in the order of its text, which also puts competing ones together. */
+export function amendmentAfter(
+  agenda: Agenda,
+  moved: Pick<Item, 'parent' | 'text' | 'original'>,
+): number | null {
+  if (!isNumbered(moved.original ?? '')) return null
+  const position = positionOf(moved)
+  const isLater = (one: Item): boolean =>
+    amendedMotion(one) === moved.parent && !one.voted && positionOf(one) > position
+  return agenda.find(isLater)?.id ?? null
 }

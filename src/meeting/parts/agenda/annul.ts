@@ -9,6 +9,7 @@ import type { Annulment } from '../../assembly/data.ts'
 import { annulmentLine } from '../../voting/lines.ts'
 import { itemOf, noItem } from './items.ts'
 import { carriesAmendment, electedBy, isCarried, standing } from './outcome.ts'
+import { withOvertakenRestored } from './overtaken.ts'
 import { amendingPolls, whatStandsOn, withResults } from './results.ts'
 import { motionsAbove } from './standing/relations.ts'
 import { carriedAmendments } from './standing/wording.ts'
@@ -38,6 +39,12 @@ const asMoved = (agenda: Agenda, motion: Item, amended: boolean): Item => ({
   amended,
   unconfirmed: carriedAmendments(agenda, motion).map(({ id }) => id),
 })
+
+function withMotionRestored(agenda: Agenda, id: number, amended: boolean): Agenda {
+  const restored = agenda.map((one) => (one.id === id ? asMoved(agenda, one, amended) : one))
+  const motion = itemOf(restored, id)
+  return motion ? withOvertakenRestored(restored, motion) : restored
+}
 
 /** Whether this poll has amended a clause, whose new words an amendment of the motion has made its own. */
 function isTakenOver(agenda: Agenda, poll: number): boolean {
@@ -100,7 +107,7 @@ export function undoResult(
       { lines, assembly: { annul: { poll, annulled, motion: motion?.id ?? null } } },
       { type: 'annulled', poll, annulled },
     ),
-    agenda: undone.map((one) => (one.id === motion?.id ? asMoved(undone, one, Boolean(after?.length)) : one)),
+    agenda: motion ? withMotionRestored(undone, motion.id, Boolean(after?.length)) : undone,
     lines:
       motion && (motion.original ?? motion.text) !== motion.text
         ? [systemLine('itemRestored', { item: motion.label })]

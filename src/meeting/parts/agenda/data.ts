@@ -3,10 +3,25 @@
 import type { MemberId } from '../../model/member.ts'
 import type { Declaration, Purpose } from '../../voting/data.ts'
 import type { ElectedOffice } from '../office/data.ts'
+import type { Edit } from './standing/amended.ts'
 import type { Relation, WholeFate } from './standing/data.ts'
 
 /** An amendment belongs to a motion, and is put before it. */
 export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'
+
+export const recommendations = ['', 'accept', 'reject', 'refer'] as const
+
+export type Recommends = (typeof recommendations)[number]
+
+/** For the texts that word a recommendation. Null if the item has none. */
+export function recommendationOf(
+  item: Pick<ItemData, 'recommends' | 'recommendedBy' | 'recommendedFor'>,
+): Record<string, string> | null {
+  const { recommends, recommendedBy: by, recommendedFor: why } = item
+  return recommends
+    ? { recommends, isNamed: String(Boolean(by)), by: by ?? '', why: why ? ` ${why}` : '' }
+    : null
+}
 
 export type ItemState = 'planned' | 'now' | 'done' | 'withdrawn' | 'postponed'
 
@@ -95,6 +110,12 @@ export type ItemData = {
    * that was amended has its text as moved.
    */
   original?: string
+  /** Set on a withdrawn amendment that the chair has let fall, since the words that it changes had changed. */
+  hasFallen?: boolean
+  /** What a committee or the board advises, who does, and why. It decides nothing. Each is absent until it is given. */
+  recommends?: Recommends
+  recommendedBy?: string
+  recommendedFor?: string
   /** The name of the mover, or several names. */
   mover: string
   /** The name of whoever has seconded it; absent until one is given. */
@@ -152,7 +173,13 @@ export type DeskData = {
 
 /** An item on the server. `by` is the member who proposed the item. `counts` are its questions, oldest first, and `decidedBy` the poll that stands. */
 export type Item = ItemData &
-  DeskData & { by: MemberId | null; counts?: readonly Count[]; decidedBy?: number }
+  DeskData & {
+    by: MemberId | null
+    counts?: readonly Count[]
+    decidedBy?: number
+    /** An amendment before the chair worded it against a changed text. */
+    asMoved?: { title: string; text: string; original: string }
+  }
 
 /** What an ended question says about its item. `winner` and `elected` are indexes of `answers`. */
 export type Count = {
@@ -183,10 +210,12 @@ export type Count = {
 export type ItemNews = { id: number } & Partial<ItemData & DeskData> & {
     /** It comes with a `draft` whose majority only a title suggests: the one that somebody has chosen, or null. */
     storedMajority?: unknown
+    /** It stands for an amendment's `original`, which is one of the event's `bases`, and for its `text`. */
+    change?: { base: number; edits: readonly Edit[] }
   }
 
 /** The `agenda` event has all items on joining, and later the changed ones. `order` is included when it changes. */
-export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[] }
+export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[]; bases?: readonly string[] }
 
 /** The characters that the reason for annulling a vote may have. */
 export const maxReason = 500

@@ -46,6 +46,17 @@ const itemFields = {
     is: ['paragraphs', 'limited', 'frozen', 'copied', 'carriedOver', 'sealed'],
   },
   original: { column: 'original_text', is: ['limited', 'sealed'] },
+  recommends: { column: 'recommends', is: ['frozen', 'carriedOver', 'sealed'] },
+  recommendedBy: {
+    column: 'recommended_by',
+    is: ['line', 'limited', 'frozen', 'carriedOver', 'name', 'sealed'],
+  },
+  recommendedFor: {
+    column: 'recommended_for',
+    is: ['paragraphs', 'limited', 'frozen', 'carriedOver', 'sealed'],
+  },
+  asMoved: { column: 'as_moved', is: ['internal', 'sealed'] },
+  hasFallen: { column: 'has_fallen', is: ['sealed'] },
   mover: { column: 'mover', is: ['line', 'limited', 'frozen', 'copied', 'carriedOver', 'name', 'sealed'] },
   seconder: { column: 'seconder', is: ['line', 'limited', 'frozen', 'name', 'sealed'] },
   by: { column: 'proposed_by', is: ['internal'] },

@@ -1,4 +1,5 @@
 import { isLastBusiness, seatsIn } from '../../voting/item-kinds.ts'
+import { maxWords } from '../../voting/words.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -16,21 +17,22 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
+import { editsByLine } from './standing/passages.ts'
 import { allClausesOf, counterMotionsOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
-export type Patch = Omit<ItemPatch, 'item' | 'base' | 'keepsRivals'> & Pick<Item, 'original'>
+export type Patch = Omit<ItemPatch, 'item' | 'base' | 'keepsRivals'> &
+  Pick<Item, 'original' | 'asMoved' | 'hasFallen'>
 
-export const maxItems = 200
-/**
- * Maximum total length of item texts, in characters. They are sent on joining, and a client with a megabyte
- * of unread data is disconnected.
- */
-const maxTexts = 100_000
+export const maxItems = 400
+/** Maximum total length of item texts, in characters. They are sent on joining. An amendment counts by its changed words. */
+const maxTexts = 300_000
 /** Maximum length of the content that only chairs and secretaries see, in characters. */
 const maxNotes = 200_000
-/** Limits for members' proposals that have not been taken up; the rest is reserved for the chair. */
-const maxProposed = { items: 50, texts: maxTexts / 2 }
+/** Limits for members' proposals that wait for an answer. */
+const maxProposed = { items: 150, texts: maxTexts / 2 }
+/** A declined proposal stays on the agenda, so members cannot fill that beyond this. The rest is reserved for the chair. */
+const maxByProposals = { items: maxItems - 50, texts: maxTexts - 50_000 }
 
 const textFields = fieldsWith('limited')
 const deskFields = fieldsWith('deskOnly')
@@ -136,7 +138,21 @@ const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number
 const asText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
 const lengthIn = (item: Item, fields: readonly (keyof Item)[]): number =>
   fields.reduce((sum, field) => sum + asText(item[field] ?? '').length, 0)
-const textOf = (item: Item): number => lengthIn(item, textFields)
+const lengths = new WeakMap<Item, number>()
+
+function textOf(item: Item): number {
+  const { original, text } = item
+  if (!isAmendment(item) || !original) return lengthIn(item, textFields)
+  const length =
+    lengths.get(item) ??
+    editsByLine(original, text).reduce(
+      (sum, { from, to, added }) => sum + to - from + added.length,
+      lengthIn({ ...item, text: '', original: '' }, textFields),
+    )
+  lengths.set(item, length)
+  return length
+}
+
 const notesOf = (item: Item): number => lengthIn(item, deskFields)
 
 /** Adds a member's proposal, which awaits a chair's acceptance. */
@@ -149,16 +165,16 @@ export function proposeItem(
 ): Agenda | Rejection {
   const after = addItem(agenda, patch, by, isFixed, id)
   if (isRejection(after)) return after
-  // Declined proposals remain, and have no label either.
-  const proposed = after.filter(({ by, label }) => by !== null && label === '')
-  const isTooMuch = proposed.length > maxProposed.items || sumOf(proposed, textOf) > maxProposed.texts
-  return isTooMuch ? tooManyProposed : after
+  const exceeds = (items: Agenda, max: typeof maxProposed): boolean =>
+    items.length > max.items || sumOf(items, textOf) > max.texts
+  const waiting = after.filter(({ proposed }) => proposed)
+  return exceeds(waiting, maxProposed) || exceeds(after, maxByProposals) ? tooManyProposed : after
 }
 
 /** What is withdrawn or declined still takes room, and one member must not use up that of all. */
 export function hasProposedLittle(agenda: Agenda, member: MemberId): boolean {
   const own = agenda.filter(({ by, label }) => by === member && label === '')
-  return own.length < 10 && sumOf(own, textOf) <= 15_000
+  return own.length < 10 && sumOf(own, textOf) <= maxWords
 }
 
 /** Accepted motions and reports of votes go before this item. */
@@ -229,6 +245,7 @@ export function changeItem(
     ...known,
     ...patch,
     ...(known.amended && text !== undefined && { original: known.original ?? known.text }),
+    ...(known.hasFallen && state !== undefined && { hasFallen: patch.hasFallen ?? false }),
     // Setting a proposal's state takes it up.
     proposed: known.proposed && state === undefined,
     amended: known.amended && text === undefined,

@@ -4,13 +4,13 @@ import { wordingLimits } from '../../../hub/wording.ts'
 import { atMost, baseField, foldText, idField, isDay, textField } from '../../model/fields.ts'
 import { trimAroundCells, withPlainSigns } from '../../../hub/controls.ts'
 import { fault, invalid, missing } from '../../model/rejections.ts'
-import { maxReason } from './data.ts'
+import { maxWords } from '../../voting/words.ts'
+import { maxReason, recommendations } from './data.ts'
 import { fieldsWith } from './item-fields.ts'
 import { relations } from './standing/data.ts'
 import { maxLevels } from './tree.ts'
 
 const maxTitle = 200
-const maxText = 10_000
 const maxNotes = 20_000
 const maxDraft = 10_000
 
@@ -52,7 +52,7 @@ const Draft = v.pipe(
 const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
 
 const relation = v.exactOptional(v.picklist(relations, invalid('relation')))
-const paragraphs = v.exactOptional(text('text', maxText))
+const paragraphs = v.exactOptional(text('text', maxWords))
 
 const schemasOf = <Name extends string, Schema>(
   names: readonly Name[],
@@ -69,6 +69,7 @@ export const ItemFields = v.object({
   parent: v.exactOptional(v.nullable(id('parent'))),
   relation,
   separately: v.exactOptional(v.boolean(invalid('separately'))),
+  recommends: v.exactOptional(v.picklist(recommendations, invalid('recommends'))),
   ...schemasOf(fieldsWith('line'), (name) => v.exactOptional(line(name))),
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
@@ -91,7 +92,7 @@ const ownerAndDay = {
 export const TaskFields = v.object({
   parent: v.exactOptional(v.nullable(id('parent'))),
   title,
-  text: v.optional(text('text', maxText), ''),
+  text: v.optional(text('text', maxWords), ''),
   ...ownerAndDay,
 })
 
@@ -101,18 +102,25 @@ export const KeepOpenFields = v.object({
   ...ownerAndDay,
 })
 
-export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
+export const ProposalFields = v.object({ title, text: v.optional(text('text', maxWords), '') })
 
 export const MotionFields = v.object({ ...ProposalFields.entries, background: paragraphs })
 
 /** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
 export const AmendFields = v.object({
   item: id('item'),
-  text: v.pipe(text('text', maxText), v.nonEmpty(missing('text'))),
-  original: v.exactOptional(text('text', maxText)),
+  text: v.pipe(text('text', maxWords), v.nonEmpty(missing('text'))),
+  original: v.exactOptional(text('text', maxWords)),
   title: v.exactOptional(title),
+  background: paragraphs,
   mover: v.exactOptional(line('mover')),
   seconder: v.exactOptional(line('seconder')),
+})
+
+/** `item` is an amendment, and `original` the present text of its motion. */
+export const RewordFields = v.object({
+  ...v.pick(AmendFields, ['item', 'text']).entries,
+  original: text('text', maxWords),
 })
 
 export const RemoveFields = v.object({ item: id('item') })

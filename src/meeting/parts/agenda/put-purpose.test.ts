@@ -153,8 +153,8 @@ testMeetings('a joint vote drops none of the terms of its items', start, [
   [put({ item: 1, items: [2, 3], bloc: ['Bob'] }), 'invalid'],
   [put({ ...rivals, items: [4, 5, 5] }), 'invalid'],
   [put({ item: 1, items: [1, 4] }), 'noItem'],
-  [[2, 3].map((id) => edit(id, { text: 'x'.repeat(6000) })), put(both()), 'jointTooLong'],
-  [[2, 3].map((id) => edit(id, { text: 'x'.repeat(6000) })), put(on(1)), 'jointTooLong'],
+  [[2, 3].map((id) => edit(id, { text: 'x'.repeat(24_000) })), put(both()), 'jointTooLong'],
+  [[2, 3].map((id) => edit(id, { text: 'x'.repeat(24_000) })), put(on(1)), 'jointTooLong'],
 ])
 
 const needsFive = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails', leastCast: { persons: 5 } }

@@ -7,6 +7,7 @@ import type {
   ItemFields,
   ItemsFields,
   KeepOpenFields,
+  RewordFields,
   TaskFields,
 } from './protocol.ts'
 
@@ -62,6 +63,10 @@ export type ActOnItem = {
 
 export type Amending = v.InferOutput<typeof AmendFields>
 
+export type Overtaking =
+  | ({ type: 'reword' } & v.InferOutput<typeof RewordFields>)
+  | { type: 'fall'; item: number }
+
 export type Annulling = v.InferOutput<typeof AnnulFields>
 
 export type Acceptance = { type: 'accept'; item: number; name: string; accepts: boolean }
@@ -74,6 +79,7 @@ export type AgendaTypes = {
     | { type: 'propose' | 'motion'; title: string; text: string; background?: string }
     | ({ type: 'amend' } & Amending)
     | { type: 'removeitem' | 'unpropose'; item: number }
+    | Overtaking
     | FollowUpCommand
     | CandidateCommand
     | Acceptance

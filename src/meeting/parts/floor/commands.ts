@@ -99,6 +99,11 @@ export function decideFloor(
       const { isOpen } = command
       return isOpen === floor.isOpen ? nothing : done({ isOpen }, [{ type: 'listSet', isOpen }])
     }
+    case 'setTime': {
+      const { seconds } = command
+      const line = seconds === 0 ? systemLine('timeUnlimited') : systemLine('timeSet', { seconds })
+      return seconds === floor.seconds ? nothing : done({ seconds }, [{ type: 'timeSet', seconds }], [line])
+    }
     case 'askHands': {
       const { question } = command
       if (!by.admin) return notPermitted
@@ -170,12 +175,23 @@ function withdraw(requests: number[], by: Attendee): Done {
   return done({ ended: { requests, by: by.id } }, [{ type: 'withdrawn', requests }])
 }
 
+/** The chair's time is that of a speech. Any other request keeps its own, unless that is longer. */
+function secondsFor(
+  { floor: { seconds }, rules = defaultFloor }: InFloor,
+  kind: RequestKind,
+): number | undefined {
+  const own = rules.seconds[kind]
+  if (seconds === undefined) return own
+  if (kind === 'speak') return seconds || undefined
+  return seconds === 0 ? own : Math.min(own ?? seconds, seconds)
+}
+
 /** Gives somebody the floor, whether they asked for it or not, replacing the current speaker. */
 function call(meeting: InFloor, by: Attendee, user: MemberId | null): Done | Rejection {
-  const { floor, rules = defaultFloor, item } = meeting
+  const { floor, item } = meeting
   const request = user === null ? waitingIn(meeting)[0] : requestToCall(meeting, user)
   if (!request) return user === null ? refuse('listEmpty') : noMember
-  const limit = rules.seconds[request.kind]
+  const limit = secondsFor(meeting, request.kind)
   const called = { request, item, leftMs: limit === undefined ? null : limit * 1000 }
   const before = floor.speech?.request.number
   return done(

@@ -41,6 +41,8 @@ export type FloorData = QueueData & {
   withSleepers?: QueueData
   /** Whether anybody can join the queue. Points of order are always accepted. */
   open: boolean
+  /** The speaking time, if the chair has changed that of the rules. 0 is no limit. */
+  seconds?: number
   /** Whether only the speaker and chairs may write. */
   called: boolean
   /** A show of hands, which decides nothing. */

@@ -14,6 +14,7 @@ export type FloorFact =
   | { type: 'speechEnded' }
   | { type: 'timed'; leftMs: number; isPaused: boolean }
   | { type: 'listSet'; isOpen: boolean }
+  | { type: 'timeSet'; seconds: number }
   /** A null question ends the show of hands. */
   | { type: 'handsAsked'; question: string | null }
   | { type: 'handShown'; user: MemberId; isYes: boolean }
@@ -28,6 +29,7 @@ export type FloorWrite = {
   called?: Call
   time?: { request: number; leftMs: number; isPaused: boolean }
   isOpen?: boolean
+  seconds?: number
   /** Null ends the show of hands. */
   question?: string | null
   hand?: { user: MemberId; isYes: boolean }
@@ -43,5 +45,6 @@ export type StoredFloor = {
   turns: [user: MemberId, item: number | null, count: number][]
   guests?: [name: string, user: MemberId][]
   isOpen: boolean
+  seconds?: number | null
   hands: { question: string; shown: [user: MemberId, isYes: boolean][] } | null
 }

@@ -53,6 +53,7 @@ export function floorDataIn(meeting: InFloor, now: Millis): (member: MemberId | 
     ...present.forAll,
     ...(hasSleepers && { withSleepers: whole.forAll }),
     open: floor.isOpen,
+    ...(floor.seconds !== undefined && { seconds: floor.seconds }),
     called: isOpen && rules.mode === 'called',
     hands: hands && { question: hands.question, yes, no: shown.length - yes },
     yourHand: null,

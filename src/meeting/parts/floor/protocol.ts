@@ -3,6 +3,7 @@ import { reading } from '../../../hub/json.ts'
 import type { Part } from '../../model/part.ts'
 import { atMost, foldText, idField, textField } from '../../model/fields.ts'
 import { invalid, missing } from '../../model/rejections.ts'
+import { maxSeconds } from './rules.ts'
 
 const maxNote = 200
 const maxName = 200
@@ -12,6 +13,7 @@ const shortText = (message: string, max: number) =>
   v.pipe(textField(message), v.transform(foldText), atMost(max))
 const user = idField(missing('user'))
 const kind = v.picklist(['speak', 'order', 'reply', 'question'], invalid('kind'))
+const noSeconds = invalid('seconds')
 const noQuestion = missing('question')
 
 export const fields = {
@@ -32,6 +34,14 @@ export const fields = {
   }),
   pause: v.object({ paused: v.optional(v.boolean(invalid('paused')), true) }),
   queue: v.object({ open: v.boolean(missing('open')) }),
+  speakingtime: v.object({
+    seconds: v.pipe(
+      v.number(noSeconds),
+      v.integer(noSeconds),
+      v.minValue(0, noSeconds),
+      v.maxValue(maxSeconds, noSeconds),
+    ),
+  }),
   hand: v.object({ yes: v.boolean(missing('yes')) }),
   hands: v.object({
     question: v.nullable(v.pipe(shortText(noQuestion, maxQuestion), v.nonEmpty(noQuestion))),
@@ -60,5 +70,9 @@ export const floorCommands = {
   pause: { for: 'chair', read: reading(fields.pause, ({ paused }) => ({ type: 'pause', isPaused: paused })) },
   endspeech: { for: 'everybody', read: () => ({ type: 'endSpeech' }) },
   queue: { for: 'chair', read: reading(fields.queue, ({ open }) => ({ type: 'setList', isOpen: open })) },
+  speakingtime: {
+    for: 'chair',
+    read: reading(fields.speakingtime, (time) => ({ type: 'setTime', ...time })),
+  },
   hands: { for: 'everybody', read: (json) => ('yes' in json ? showHand(json) : askHands(json)) },
 } as const satisfies Part<'floor'>['commands']

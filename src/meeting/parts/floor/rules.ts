@@ -1,6 +1,8 @@
 import * as v from 'valibot'
 
-const seconds = v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(36_000)))
+export const maxSeconds = 36_000
+
+const seconds = v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(maxSeconds)))
 
 /** The floor section of an assembly's rules. */
 export const FloorRules = v.strictObject({

@@ -23,7 +23,7 @@ function addTurns({ turns }: Pick<Floor, 'turns'>, user: MemberId, item: number 
 }
 
 export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
-  const { requests, last, speech, turns, isOpen, hands } = stored
+  const { requests, last, speech, turns, isOpen, seconds = null, hands } = stored
   const floor: Floor = {
     requests: new Map(requests.map((request) => [request.number, request])),
     last,
@@ -31,9 +31,10 @@ export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
     turns: new Map(),
     guests: new Map(stored.guests),
     isOpen,
+    ...(seconds !== null && { seconds }),
     hands: hands && { question: hands.question, shown: new Map(hands.shown) },
     // Clients may have missed the last stored change.
-    news: last > 0 || hands || !isOpen ? 'some' : 'none',
+    news: last > 0 || hands || !isOpen || seconds !== null ? 'some' : 'none',
     toldAt: -Infinity,
   }
   for (const [user, item, count] of turns) addTurns(floor, user, item, count)
@@ -41,7 +42,7 @@ export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
 }
 
 export const packFloor = (
-  { requests, last, speech, turns, guests, isOpen, hands }: Floor,
+  { requests, last, speech, turns, guests, isOpen, seconds, hands }: Floor,
   now: Millis,
 ): StoredFloor => ({
   requests: Array.from(requests.values()),
@@ -56,6 +57,7 @@ export const packFloor = (
   ).flat(),
   ...(guests.size > 0 && { guests: Array.from(guests) }),
   isOpen,
+  ...(seconds !== undefined && { seconds }),
   hands: hands && { question: hands.question, shown: Array.from(hands.shown) },
 })
 
@@ -89,6 +91,9 @@ export function applyToFloor(floor: Floor, fact: FloorFact, now: Millis): void {
       return
     case 'listSet':
       floor.isOpen = fact.isOpen
+      return
+    case 'timeSet':
+      floor.seconds = fact.seconds
       return
     case 'handsAsked':
       floor.hands = fact.question === null ? null : { question: fact.question, shown: new Map() }

@@ -22,6 +22,7 @@ export const floorStore: PartStore<'floor'> = {
         group by s.member_id, s.item_id) t), '[]'),
       'guests', coalesce(jsonb_agg(distinct jsonb_build_array(g.name, g.member_id)) filter (where g.name is not null), '[]'),
       'isOpen', coalesce((select f.open from plenum.floor f where f.meeting_id = m.id), true),
+      'seconds', (select f.seconds from plenum.floor f where f.meeting_id = m.id),
       'hands', (select json_build_object('question', f.question, 'shown', coalesce((
           select json_agg(json_build_array(h.member_id, h.yes)) from plenum.hand h where h.meeting_id = m.id), '[]'))
         from plenum.floor f where f.meeting_id = m.id and f.question is not null))
@@ -29,7 +30,7 @@ export const floorStore: PartStore<'floor'> = {
       left join plenum.guest g on g.meeting_id = r.meeting_id and g.member_id = r.member_id and g.member_id < 0
     where r.meeting_id = m.id and coalesce(p.fullname, g.name) is not null)`,
 
-  async write(tx, meeting, { requests = [], ended, called, time, isOpen, question, hand }) {
+  async write(tx, meeting, { requests = [], ended, called, time, isOpen, seconds, question, hand }) {
     const changed = async (table: string, rows: RowList<Row[]>, expected = 1): Promise<void> => {
       await tx`select plenum.require_rows(${table}::text, ${rows.count}::bigint, ${expected}::bigint)`
     }
@@ -74,6 +75,13 @@ export const floorStore: PartStore<'floor'> = {
         await tx`
           insert into plenum.floor (meeting_id, open) values (${meeting}, ${isOpen})
           on conflict (meeting_id) do update set open = excluded.open`,
+      )
+    if (seconds !== undefined)
+      await changed(
+        'plenum.floor',
+        await tx`
+          insert into plenum.floor (meeting_id, seconds) values (${meeting}, ${seconds})
+          on conflict (meeting_id) do update set seconds = excluded.seconds`,
       )
     if (question !== undefined) {
       await tx`delete from plenum.hand where meeting_id = ${meeting}`

@@ -21,6 +21,8 @@ export type Floor = {
   /** The guests in the hall who were ever put on the list, by name. */
   guests: Map<string, MemberId>
   isOpen: boolean
+  /** The speaking time that the chair has set in place of the rules'. 0 is no limit. */
+  seconds?: number
   hands: { question: string; shown: Map<MemberId, boolean> } | null
   /** The urgency of the changes that clients have not been sent yet. */
   news: 'none' | 'some' | 'urgent'
@@ -39,6 +41,7 @@ export type FloorCommand =
   | { type: 'pause'; isPaused: boolean }
   | { type: 'endSpeech' }
   | { type: 'setList'; isOpen: boolean }
+  | { type: 'setTime'; seconds: number }
   | { type: 'askHands'; question: string | null }
   | { type: 'showHand'; isYes: boolean }
 

@@ -1,4 +1,6 @@
 import type { JSX } from 'preact'
+import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
+import type { Item } from '../live/assembly/items.ts'
 import { linked } from '../kit/linked.tsx'
 import { t } from './texts.ts'
 
@@ -16,3 +18,8 @@ export const Background = ({
       <p dir="auto">{linked(text)}</p>
     </details>
   ) : null
+
+export function Recommendation({ item }: { item: Item | undefined }): JSX.Element | null {
+  const values = item && recommendationOf(item)
+  return values ? <p dir="auto">{t('recommendation', values)}</p> : null
+}

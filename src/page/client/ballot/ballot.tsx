@@ -10,12 +10,14 @@ import { type Cover, OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
 import { ownShares } from './shares.tsx'
 import { BarredProxies, OnPaper } from './standing.tsx'
-import { Alarm, ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
+import { adoptingAnswer } from '../../../meeting/parts/agenda/standing/adopting.ts'
+import { Alarm, ClippedText, Title } from './step.tsx'
+import { type AmendmentOnBallot, plainWording } from './wording.tsx'
 import { sealSentences } from './tellers.tsx'
-import { needsSentence } from './terms.ts'
+import { answersOf, needsSentence } from './terms.ts'
 import { t } from './texts.ts'
 import { maxWords } from '../../../meeting/voting/words.ts'
-import { wordsBelow } from './words.ts'
+import { wordsAsPut } from './words.ts'
 
 type BallotProps = {
   state: State
@@ -23,10 +25,12 @@ type BallotProps = {
   /** Only the user's own vote, for a page that shows the question and the count itself. */
   compact?: boolean
   Cover?: Cover | undefined
+  /** Marks what an amendment changes. A member's page loads it only where the agenda has one. */
+  Amendment?: typeof AmendmentOnBallot | undefined
 }
 
 /** All that a voter needs. It draws papers and does a teller's duties, so it stays mounted during the whole vote. */
-export function Ballot({ state, poll, compact = false, Cover }: BallotProps): JSX.Element {
+export function Ballot({ state, poll, compact = false, Cover, Amendment }: BallotProps): JSX.Element {
   const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
   const shares = ownShares(votesIn(state, poll), state.you?.id)
   const cancelled = (state.votes?.poll === poll.id ? state.votes.votes : [])
@@ -34,7 +38,7 @@ export function Ballot({ state, poll, compact = false, Cover }: BallotProps): JS
     .map(({ name }) => name)
   return (
     <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
-      {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
+      {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} Amendment={Amendment} />}
       {shares !== '' && <b>{shares}</b>}
       {votesIn(state, poll).some((one) => one.isInAdvance) && <p class="hint">{t('advance.stands')}</p>}
       {cancelled.length > 0 && <Alarm text={t('advance.cancelled', { names: t.list(cancelled) })} />}
@@ -53,11 +57,12 @@ function linesFor({ answers, question, majority, wordings, items }: Poll): numbe
   return question.length > 120 ? 2 : 3
 }
 
-export function Question({ state, poll }: BallotProps): JSX.Element {
+export function Question({ state, poll, Amendment }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)
-  const words = wordsBelow(poll, state.agenda)
+  const words = wordsAsPut(poll, state.agenda)
+  const adopting = item && adoptingAnswer({ ...poll, answers: answersOf(poll) }, item)
   const hasVote = votesIn(state, poll).length > 0
   return (
     <>
@@ -83,13 +88,11 @@ export function Question({ state, poll }: BallotProps): JSX.Element {
         </ul>
       )}
       <Title>{poll.question}</Title>
-      {words.text !== '' && (
-        <ClippedText
-          lines={linesFor(poll)}
-          excerpt={item?.kind === 'amendment' ? fromFirstChange(words) : undefined}
-        >
-          {wordingOf(words)}
-        </ClippedText>
+      {adopting && <b>{t('adopts', { answer: adopting })}</b>}
+      {Amendment && words.original !== undefined ? (
+        <Amendment vote={poll} agenda={state.agenda} lines={linesFor(poll)} />
+      ) : (
+        words.text !== '' && <ClippedText lines={linesFor(poll)}>{plainWording(words)}</ClippedText>
       )}
       {item && poll.purpose !== 'side' && <Background text={backgroundOf(state.agenda, item)} isFolded />}
     </>

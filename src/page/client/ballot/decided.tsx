@@ -9,7 +9,8 @@ import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
 import type { VoteHead } from '../../../meeting/long/data.ts'
 import type { Item } from '../live/assembly/items.ts'
-import { ClippedText, wordingOf } from './step.tsx'
+import { ClippedText } from './step.tsx'
+import { plainWording } from './wording.tsx'
 import { decidedWords } from './words.ts'
 
 /** A longer verdict is set in smaller type. */
@@ -40,7 +41,7 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
           {word}
         </p>
       )}
-      {text !== '' && <ClippedText lines={3}>{wordingOf({ text })}</ClippedText>}
+      {text !== '' && <ClippedText lines={3}>{plainWording({ text })}</ClippedText>}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {reasons !== '' && <p dir="auto">{reasons}</p>}

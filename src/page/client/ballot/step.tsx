@@ -1,10 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { Changes } from '../kit/changes.tsx'
 import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
 import { linked } from '../kit/linked.tsx'
-import type { Item } from '../live/assembly/items.ts'
 import { t } from './texts.ts'
 
 /** A longer title is set in smaller type. */
@@ -82,29 +80,12 @@ export const Alarm = ({ text }: { text: string }): JSX.Element => (
 
 const Linked = ({ text }: { text: string }): JSX.Element => <>{linked(text)}</>
 
-/** An item's text, with what an amendment changes in it. */
-export const wordingOf = ({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren =>
-  original === undefined ? (
-    <Contained instead={text} until={text}>
-      <Linked text={text} />
-    </Contained>
-  ) : (
-    <Changes before={original} after={text} />
-  )
-
-/** An amendment keeps this many characters before its first change. */
-const lead = 30
-
-/** A text from shortly before its first change, if that is not near its start. */
-export function fromFirstChange({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren {
-  if (original === undefined || original === text) return undefined
-  let same = 0
-  while (text[same] === original[same]) same++
-  const from = text.slice(0, Math.max(0, same - lead)).search(/\s\S*$/) + 1
-  return from === 0 ? undefined : (
-    <Changes before={`… ${original.slice(from)}`} after={`… ${text.slice(from)}`} />
-  )
-}
+/** A text that somebody has typed, with its addresses as links. */
+export const TypedText = ({ text }: { text: string }): JSX.Element => (
+  <Contained instead={text} until={text}>
+    <Linked text={text} />
+  </Contained>
+)
 
 type ClippedProps = {
   lines: number

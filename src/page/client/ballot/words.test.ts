@@ -8,7 +8,7 @@ function shownAfter(current: string, text: string): string[] {
   return [words.original, words.text]
 }
 
-testRows('an amendment is shown in the amended motion, unless both change the same words', shownAfter, [
+testRows('an amendment is shown in the amended motion, also if both change the same words', shownAfter, [
   ['Pay 110 in May', 'Pay 120 in June', ['Pay 110 in May', 'Pay 110 in June']],
-  ['Pay 110 in May', 'Pay 100 in May', ['Pay 120 in May', 'Pay 100 in May']],
+  ['Pay 110 in May', 'Pay 100 in May', ['Pay 110 in May', 'Pay 100 in May']],
 ])

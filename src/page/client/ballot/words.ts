@@ -2,39 +2,54 @@
 
 import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-word.ts'
 import { withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
-import { asAmended } from '../../../meeting/parts/agenda/standing/amended.ts'
-import { wordingOf } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { againstPresent, presentText } from '../../../meeting/parts/agenda/standing/clashes.ts'
+import { isNumbered } from '../../../meeting/parts/agenda/standing/passages.ts'
+import { carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
 import { type PutWords, textToShow } from '../../../meeting/voting/words.ts'
-import type { Item } from '../live/assembly/items.ts'
+import { type Item, type ShownWords, textBelow } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { Result } from '../live/protocol.ts'
 
-type Asked = PutWords & { question: string; answers: readonly string[]; item?: number | null }
+export type Asked = PutWords & { question: string; answers: readonly string[]; item?: number | null }
 
-type Words = Pick<Item, 'text' | 'original'>
-
-/** An amendment is shown in the motion as it is now, which another may have changed since this one was moved. */
-function wordsShown(vote: Asked, agenda: readonly Item[]): Words {
+/** The text that stands under a question, unless the question has all of it. */
+export function wordsAsPut(vote: Asked, agenda: readonly Item[]): ShownWords {
   const item = agenda.find(({ id }) => id === vote.item)
-  const words = textToShow(vote, item)
-  const motion = agenda.find(({ id }) => id === amendedMotion(item))
-  const text = motion?.original !== undefined && asAmended(wordingOf(motion), words)
-  if (text) return { text, original: wordingOf(motion) }
-  return vote.items ? { text: withoutRepeatedTitles(words.text, agenda) } : words
+  const put = textToShow(vote, item)
+  const words = vote.items ? { text: withoutRepeatedTitles(put.text, agenda) } : put
+  return fold(words.text) === vote.question ? { text: '' } : words
 }
 
-/** The text that voters see under a question, unless the question has all of it. */
-export function wordsBelow(vote: Asked, agenda: readonly Item[]): Words {
-  const words = wordsShown(vote, agenda)
-  return fold(words.text) === vote.question ? { text: '' } : words
+/** An amendment that is still open is shown in the motion as it is now, which another may have changed since. */
+export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
+  const motion = agenda.find(({ id }) => id === amendedMotion(item))
+  if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
+  const present = presentText(agenda, motion)
+  return { text: againstPresent(present, item), original: present }
+}
+
+/** The text that voters see under a question. */
+export function wordsBelow(vote: Asked, agenda: readonly Item[]): ShownWords {
+  const words = wordsAsPut(vote, agenda)
+  const item = agenda.find((one) => one === words)
+  return item?.kind === 'amendment' ? wordsNow(agenda, { ...item, voted: false }) : words
+}
+
+/** The whole text of an amendment would hide its change in a long motion, and lack what another amendment has changed. */
+function isTextMisleading(agenda: readonly Item[], item: Item | undefined): boolean {
+  const motion = agenda.find(({ id }) => id === amendedMotion(item))
+  if (!motion || !item?.original) return false
+  const isMissing = (one: Item): boolean => one !== item && one.original === item.original
+  return isNumbered(item.original) || carriedAmendments(agenda, motion).some(isMissing)
 }
 
 /** The words that a vote has decided on, unless its question has them all. */
 export function decidedWords(result: Result, agenda: readonly Item[]): string {
   const { question, outcome, annulled, text = '', wordings } = result
-  if (!outcome || annulled) return ''
-  const words = wordings?.[outcome.winner ?? -1] ?? (text && wordsShown(result, agenda).text)
+  const item = agenda.find(({ id }) => id === result.item)
+  if (!outcome || annulled || isTextMisleading(agenda, item)) return ''
+  const words = wordings?.[outcome.winner ?? -1] ?? (text && wordsAsPut(result, agenda).text)
   return fold(words) === question ? '' : words
 }
 

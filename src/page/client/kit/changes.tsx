@@ -1,41 +1,65 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import english from '../../../texts/en/vote.json' with { type: 'json' }
 import './style/changes.css'
 import { Contained } from './contained.tsx'
-import { piecesOf } from '../../../meeting/parts/agenda/standing/edits.ts'
+import type { Piece } from '../../../meeting/parts/agenda/standing/edits.ts'
+import { paragraphsOf, passagesOf, placeValues } from '../../../meeting/parts/agenda/standing/passages.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)
 
-type ChangesProps = { before: string; after: string }
+/** `context` is the number of characters that stay around a change in a long paragraph. */
+type ChangesProps = { before: string; after: string; context?: number | undefined }
 
-/** A text with what was struck and what was added marked, word by word. */
+/** The passages that differ, with what was struck and what was added marked, word by word. */
 export const Changes = (props: ChangesProps): JSX.Element => (
   <Contained instead={props.after} until={props.after}>
-    <Marked {...props} />
+    <Passages {...props} />
   </Contained>
 )
 
-function Marked({ before, after }: ChangesProps): JSX.Element {
-  const pieces = useMemo(() => piecesOf(before, after), [before, after])
+function Passages({ before, after, context }: ChangesProps): JSX.Element {
+  const passages = useMemo(() => passagesOf(before, after, context), [before, after, context])
   return (
     <span class="changes" dir="auto">
-      {pieces.map(({ kept, struck, added }, at) => (
-        <span key={at}>
-          {kept}
-          {struck !== '' && (
-            <del data-said={t('change.struck')} data-end={t('change.end')}>
-              {struck}
-            </del>
-          )}
-          {added !== '' && (
-            <ins data-said={t('change.added')} data-end={t('change.end')}>
-              {added}
-            </ins>
-          )}
+      {passages.map(({ place, pieces }, at) => (
+        <span key={at} class={place ? 'passage' : undefined}>
+          {place && <small>{t('place', placeValues(place))} </small>}
+          {pieces.map((piece, n) => (
+            <Marked key={n} {...piece} />
+          ))}
         </span>
       ))}
     </span>
   )
 }
+
+const Marked = ({ kept, struck, added }: Piece): JSX.Element => (
+  <span>
+    {kept}
+    {struck !== '' && (
+      <del data-said={t('change.struck')} data-end={t('change.end')}>
+        {struck}
+      </del>
+    )}
+    {added !== '' && (
+      <ins data-said={t('change.added')} data-end={t('change.end')}>
+        {added}
+      </ins>
+    )}
+  </span>
+)
+
+type NumberedProps = { text: string; each?: (paragraph: string, index: number) => ComponentChildren }
+
+/** A long motion. Its numbers are drawn by the style, so that they are not copied with it. */
+export const Numbered = ({ text, each = (paragraph) => paragraph }: NumberedProps): JSX.Element => (
+  <>
+    {paragraphsOf(text).map((paragraph, n) => (
+      <span key={n} class="numbered" data-number={n + 1} dir="auto">
+        {each(paragraph, n)}
+      </span>
+    ))}
+  </>
+)

@@ -238,7 +238,10 @@ export class MeetingClient {
     this.#askedEarlier = null
     this.#isAsleep = false
     queueMicrotask(() => this.onSending?.())
-    return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest&crowd=brief`, subprotocol)
+    return new WebSocket(
+      `${this.#address}/${this.state.log.last}?history=newest&crowd=brief&amendments=changes`,
+      subprotocol,
+    )
   }
 
   #heard(text: string): void {

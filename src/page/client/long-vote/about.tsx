@@ -6,7 +6,7 @@ import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
-import { ClippedText, wordingOf } from '../ballot/step.tsx'
+import { ClippedText, TypedText } from '../ballot/step.tsx'
 import { turnoutSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { words as termText } from '../ballot/participation.tsx'
@@ -81,7 +81,11 @@ export function Reading({
   const papers = data.papers.filter((paper) => placeOf(paper.item) === item)
   return (
     <>
-      {text !== '' && <ClippedText lines={item === null ? 3 : 6}>{wordingOf({ text })}</ClippedText>}
+      {text !== '' && (
+        <ClippedText lines={item === null ? 3 : 6}>
+          <TypedText text={text} />
+        </ClippedText>
+      )}
       <Background text={data.questions.find((one) => one.item === item)?.background} />
       {papers.length > 0 && (
         <ul class="papers" aria-label={t('papers')}>

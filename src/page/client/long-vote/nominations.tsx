@@ -8,7 +8,7 @@ import {
   type WrittenQuestion,
 } from '../../../meeting/long/data.ts'
 import { useKept } from '../kit/kept.ts'
-import { ClippedText, MainButton, wordingOf } from '../ballot/step.tsx'
+import { ClippedText, MainButton, TypedText } from '../ballot/step.tsx'
 import { Deadline } from './about.tsx'
 import { isPreview } from './answers.ts'
 import type { Change, Fate } from './client.ts'
@@ -30,7 +30,11 @@ const NomineeList = ({ nominees, below }: ListProps): JSX.Element => (
     {nominees.map((one) => (
       <li key={one.member ?? one.name}>
         <b dir="auto">{one.name}</b> {!one.stands && <span class="badge plain">{t('nominee.asked')}</span>}
-        {one.statement !== '' && <ClippedText lines={4}>{wordingOf({ text: one.statement })}</ClippedText>}
+        {one.statement !== '' && (
+          <ClippedText lines={4}>
+            <TypedText text={one.statement} />
+          </ClippedText>
+        )}
         {below?.(one)}
       </li>
     ))}

@@ -6,6 +6,7 @@ import type * as desk from './parts/desk.ts'
 import type * as device from './parts/device.ts'
 import type * as forms from './parts/forms.ts'
 import type * as hall from './parts/hall.ts'
+import type * as passages from './parts/passages.ts'
 import type * as polls from './parts/polls.ts'
 import type * as ranked from './parts/ranked.ts'
 
@@ -16,6 +17,7 @@ type Parts = {
   device: typeof device
   forms: typeof forms
   hall: typeof hall
+  passages: typeof passages
   polls: typeof polls
   ranked: typeof ranked
 }

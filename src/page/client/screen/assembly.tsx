@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type Item, textBelow } from '../live/assembly/items.ts'
+import { type Item, type ShownWords } from '../live/assembly/items.ts'
 import type { Assembly } from '../live/assembly/protocol.ts'
 import { candidatesOf } from '../live/assembly/candidates.ts'
 import { ItemList, SubItemList } from '../proceedings/items.tsx'
@@ -14,7 +14,8 @@ import { AnswerTallies } from '../ballot/result-tallies.tsx'
 import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
 import { SoFar } from '../ballot/standing.tsx'
-import { wordingOf } from '../ballot/step.tsx'
+import { Recommendation } from '../ballot/background.tsx'
+import { wordingOf } from '../ballot/wording.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { termsLine } from '../ballot/terms-line.ts'
 import { namesIn, reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
@@ -24,7 +25,7 @@ import { t } from './texts.ts'
 import { reasonTexts, t as ofVotes } from '../ballot/texts.ts'
 import { namesOn } from '../../../meeting/voting/marks.ts'
 import { isByHand } from '../../../meeting/voting/parts.ts'
-import { decidedWords, wordsBelow } from '../ballot/words.ts'
+import { decidedWords, wordsBelow, wordsNow } from '../ballot/words.ts'
 import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
 import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { shortened } from '../../../edge/text/shortened.ts'
@@ -48,7 +49,7 @@ export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.
   )
 }
 
-const Wording = ({ item }: { item: Pick<Item, 'text' | 'original'> }): JSX.Element | null =>
+const Wording = ({ item }: { item: ShownWords }): JSX.Element | null =>
   item.text !== '' ? (
     <p class="wording" dir="auto">
       {wordingOf(item)}
@@ -68,7 +69,8 @@ export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }
       {item.mover !== '' && <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>}
       {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
       <Asked question={titleOf(item)} />
-      <Wording item={textBelow(item)} />
+      <Recommendation item={item} />
+      <Wording item={wordsNow(agenda, item)} />
       <AsMoved item={item} />
       <SubItemList agenda={agenda} item={item} />
       {candidates.length > 0 && <Names names={candidates} />}
@@ -84,12 +86,16 @@ function instructionFor(poll: Poll, isTimeUp: boolean): string {
   return isTimeUp ? ofVotes('time.over') : t('voteNow')
 }
 
+/** A longer motion would push out the vote's progress. Members have it whole on their pages. */
+const maxPutText = 1500
+
 export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   const item = state.agenda.find(({ id }) => id === poll.item)
   const words = wordsBelow(poll, state.agenda)
   const isTimeUp = useTimeUp(state)
   // With its changes marked, an amended motion would look like the amendment again.
   const isAmended = item?.kind === 'motion' && item.original !== undefined && poll.purpose !== 'side'
+  const isWhole = isAmended || (item?.kind === 'motion' && !poll.wordings && !poll.items)
   return (
     <section class="vote" aria-labelledby="question">
       <p class="eyebrow">
@@ -97,7 +103,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
         {termsLine(poll)}
       </p>
       <Asked question={poll.question} />
-      <Wording item={isAmended ? { text: words.text } : words} />
+      <Wording item={isWhole ? { text: shortened(words.text, maxPutText) } : words} />
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       {hasCrossedAnswer(poll) && <Names names={answersOf(poll)} />}
       <SoFar state={state} poll={poll} />

@@ -1,6 +1,6 @@
 import { piecesOf } from './edits.ts'
 
-type Edit = { from: number; to: number; added: string }
+export type Edit = { from: number; to: number; added: string }
 
 export function editsOf(before: string, after: string): Edit[] {
   let to = 0

@@ -5,7 +5,8 @@ import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { Down, Up } from '../../kit/icons.tsx'
 import { memo } from '../../kit/memo.ts'
-import { indentOf, type Item } from '../../live/assembly/items.ts'
+import { Changes } from '../../kit/changes.tsx'
+import { droppedAs, indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
 import { proposedTerms } from '../terms/contested.ts'
 import { termsOf } from '../terms/terms.ts'
@@ -83,13 +84,17 @@ const Row = memo(function Row({
         </button>
         {wording && (
           <p class="hint prepare-wording" dir="auto">
-            {wording}
+            {item.kind === 'amendment' && item.original ? (
+              <Changes before={item.original} after={item.text} />
+            ) : (
+              wording
+            )}
           </p>
         )}
       </th>
       <td>
         {state === 'withdrawn' || state === 'postponed'
-          ? t(`state.${state}`)
+          ? t(`state.${droppedAs(item)}`)
           : kind === 'election'
             ? t('table.election', { seats: item.seats ?? 1, n: standing })
             : kind !== 'other' && t(relation === 'independent' ? `kind.${kind}` : `relation.${relation}`)}

@@ -37,6 +37,8 @@ import { nameIn } from '../../live/assembly/names.ts'
 import { stateChange, titleAfterEdit } from './item-changes.ts'
 import { describeItem } from './their-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
+import { RecommendationFields } from './recommendation.tsx'
+import { maxWords } from '../../../../meeting/voting/words.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type Changed = Pick<ItemPatch, keyof ReturnType<typeof describeItem>>
@@ -261,7 +263,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           <TextField
             label={kind === 'motion' ? t('item.motionText') : t('item.text')}
             value={item.text}
-            limit={10_000}
+            limit={maxWords}
             rows={kind === 'election' ? 2 : 3}
             isFirst
             onChange={writeText}
@@ -286,11 +288,12 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <TextField
               label={t('item.background')}
               value={item.background ?? ''}
-              limit={10_000}
+              limit={maxWords}
               rows={2}
               onChange={(background) => change({ background })}
             />
           )}
+          {kind === 'motion' && <RecommendationFields item={item} onChange={change} />}
           <div class="pair">
             {isElection ? (
               <CandidateList

@@ -15,6 +15,7 @@ import { Doubt } from './pasted-doubt.tsx'
 import { type PastedItem, takesMajority } from './pasted-items.ts'
 import { LineTicks, NamesTick } from './pasted-ticks.tsx'
 import type { Words } from './pasted-words.ts'
+import { maxWords } from '../../../../meeting/voting/words.ts'
 
 type RowProps = Readonly<{
   agenda: PastedAgenda
@@ -30,7 +31,7 @@ function WordFields({ agenda, item }: RowProps): JSX.Element {
     <TextField
       label={label}
       value={typed[name]}
-      {...(name !== 'title' && { limit: 10_000, rows: Math.min(8, typed[name].split('\n').length + 1) })}
+      {...(name !== 'title' && { limit: maxWords, rows: Math.min(8, typed[name].split('\n').length + 1) })}
       onChange={(words) => agenda.correct(key, { [name]: { read: read[name], typed: words } })}
     />
   )

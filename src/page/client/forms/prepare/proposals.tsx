@@ -5,6 +5,7 @@ import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
+import { Competitors } from '../../proceedings/items.tsx'
 import { t } from '../rules/texts.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
@@ -28,6 +29,7 @@ function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
         </p>
         {original === undefined && <strong dir="auto">{title}</strong>}
         <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
+        <Competitors agenda={agenda} item={item} />
         {background && (
           <p class="hint" dir="auto">
             {background}

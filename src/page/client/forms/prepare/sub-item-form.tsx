@@ -22,6 +22,7 @@ import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { MajorityField } from '../terms/majority-field.tsx'
 import type { Draft } from '../../live/protocol.ts'
+import { maxWords } from '../../../../meeting/voting/words.ts'
 
 const noWords = { title: '', text: '', background: '', mover: '', seconder: '' }
 
@@ -67,7 +68,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
       <RelationField agenda={state.agenda} item={item} onChange={(relation) => draft.change({ relation })} />
       <TextField
         label={t(kind === 'motion' ? 'item.motionText' : 'item.text')}
-        limit={10_000}
+        limit={maxWords}
         rows={3}
         {...field('text')}
       />
@@ -86,7 +87,7 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
           </div>
         )}
         {(kind === 'motion' || typed.background !== '') && (
-          <TextField label={t('item.background')} limit={10_000} rows={2} {...field('background')} />
+          <TextField label={t('item.background')} limit={maxWords} rows={2} {...field('background')} />
         )}
       </div>
       <div class="prepare-columns">

@@ -15,6 +15,7 @@ export type FloorCommand =
   | { type: 'pause'; paused: boolean }
   | { type: 'endspeech' }
   | { type: 'queue'; open: boolean }
+  | { type: 'speakingtime'; seconds: number }
   | { type: 'hands'; yes: boolean }
   | { type: 'hands'; question: string | null }
 

@@ -6,20 +6,24 @@ import {
   rivalsOf,
   wholeOf,
 } from '../../../../meeting/parts/agenda/standing/relations.ts'
+import { unpacked } from '../../../../meeting/parts/agenda/standing/packed.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { fold } from '../prepared.ts'
 
 /** Only chairs and secretaries get notes and prepared questions. */
 export type Item = ItemData & Partial<DeskData>
 
+/** A text, and the one that it is a change of. A motion's is shown whole. */
+export type ShownWords = Pick<Item, 'text' | 'original'> & Partial<Pick<Item, 'kind'>>
+
 /** Applies an update of items or their order to the agenda. */
-export function takeItems(known: readonly Item[], { items, order }: AgendaData): readonly Item[] {
+export function takeItems(known: readonly Item[], data: AgendaData): readonly Item[] {
   const all = new Map(known.map((item) => [item.id, item]))
-  for (const { storedMajority: majority, ...item } of items) {
+  for (const { storedMajority: majority, ...item } of unpacked(data)) {
     if (majority !== undefined) item.draft = { ...item.draft, majority }
     all.set(item.id, { ...all.get(item.id), ...item } as Item)
   }
-  return (order ?? known.map(({ id }) => id)).flatMap((id) => all.get(id) ?? [])
+  return (data.order ?? known.map(({ id }) => id)).flatMap((id) => all.get(id) ?? [])
 }
 
 /** A motion as it is once this amended text is confirmed. */
@@ -55,8 +59,12 @@ export function isLeftUndecided(agenda: readonly Item[], item: Item): boolean {
 }
 
 /** The text that stands below an item's name. It is empty if the name has all its words. */
-export const textBelow = (item: Item): Pick<Item, 'text' | 'original'> =>
+export const textBelow = (item: Item): ShownWords =>
   item.kind === 'motion' && titleOf(item) === fold(item.text) ? { text: '' } : item
+
+/** The word for an item that is off the agenda. */
+export const droppedAs = ({ state, hasFallen }: Item): 'postponed' | 'fallen' | 'withdrawn' =>
+  state === 'postponed' ? state : hasFallen ? 'fallen' : 'withdrawn'
 
 /** The classes that indent an item in a list of these items. */
 export const indentOf = (items: readonly Item[], item: Item): string =>

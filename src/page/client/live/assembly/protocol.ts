@@ -139,10 +139,12 @@ export type AssemblyCommand =
       text: string
       original: string
       title?: string
+      background?: string
       mover?: string
       seconder?: string
     }
-  | { type: 'removeitem' | 'unpropose'; item: number }
+  | { type: 'reword'; item: number; text: string; original: string }
+  | { type: 'removeitem' | 'unpropose' | 'fall'; item: number }
   | ({ type: 'details'; seen?: 'agenda'; base?: BaseStamps } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])
   | { type: 'nominate'; item: number; user?: number; name?: string; proposer?: string; seconder?: string }

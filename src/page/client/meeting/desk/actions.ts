@@ -379,6 +379,20 @@ function atAmended(state: State, item: Item, text: string): Actions {
   }
 }
 
+function atOvertaken(state: State, phase: Extract<Phase, { type: 'overtaken' }>): Actions {
+  const { item, motion, present, text } = phase
+  const fall: Action = {
+    says: 'do.fall',
+    give: [{ type: 'fall', item: item.id }, ...(goOn(state, item).give ?? [])],
+  }
+  const links = dropping(state, item)
+  if (text.trim() === present) return { main: fall, links }
+  // The words that were carried have to be confirmed first.
+  if (motion.amended) return { main: { says: 'do.toMotion', ...begin(state, motion) }, beside: fall, links }
+  const reword: Command = { type: 'reword', item: item.id, text, original: present }
+  return { main: { says: 'do.reword', give: [reword] }, beside: fall, links }
+}
+
 /** A late vote for the last poll would count in this one, so the server lets some seconds pass. */
 const isTooSoon = ({ isJustEnded, result }: State, { question, manner }: Draft): boolean =>
   isJustEnded === true &&
@@ -590,6 +604,8 @@ function forChair(state: State, phase: Phase): Actions {
       }
     case 'amended':
       return atAmended(state, phase.item, phase.text)
+    case 'overtaken':
+      return atOvertaken(state, phase)
     case 'review':
       return atReview(state, phase.review)
     case 'voting':

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { memo } from '../../kit/memo.ts'
-import { indentOf, type Item } from '../../live/assembly/items.ts'
+import { droppedAs, indentOf, type Item } from '../../live/assembly/items.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
@@ -54,7 +54,7 @@ const Line = memo(function Line({ item, indent, isPicked, onPick }: LineProps): 
           <bdi>{titleOf(item)}</bdi> {isDone && <span class="hidden">{t('state.done')}</span>}
           {proposed && state === 'planned' && <span class="badge no">{t('state.proposed')}</span>}
           {(state === 'withdrawn' || state === 'postponed') && (
-            <span class="hint">{t(`state.${state}`)}</span>
+            <span class="hint">{t(`state.${droppedAs(item)}`)}</span>
           )}
         </span>
       </button>

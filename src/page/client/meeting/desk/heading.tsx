@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { Changes } from '../../kit/changes.tsx'
-import type { Item } from '../../live/assembly/items.ts'
+import { wordingOf } from '../../ballot/wording.tsx'
+import type { ShownWords } from '../../live/assembly/items.ts'
 
 /** A longer title is set in smaller type. */
 const shortTitle = 70
@@ -26,15 +26,11 @@ export function Heading({
 }
 
 /** An item's text, in which an amendment's changes are marked. */
-export function Wording({
-  item: { text, original },
-}: {
-  item: Pick<Item, 'text' | 'original'>
-}): JSX.Element | null {
-  if (text === '' && !original) return null
+export function Wording({ item }: { item: ShownWords }): JSX.Element | null {
+  if (item.text === '' && !item.original) return null
   return (
     <p class="step-text" dir="auto">
-      {original === undefined ? text : <Changes before={original} after={text} />}
+      {wordingOf(item)}
     </p>
   )
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
-import { Background } from '../../ballot/background.tsx'
+import { Background, Recommendation } from '../../ballot/background.tsx'
 import { Changes } from '../../kit/changes.tsx'
-import { type Item, textBelow, withText } from '../../live/assembly/items.ts'
+import { type Item, withText } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { termsLine } from '../question/index.ts'
@@ -15,7 +15,8 @@ import { proposedTerms } from '../../forms/terms/contested.ts'
 import { nextTerms } from './chosen.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
-import { SubItemList } from '../../proceedings/items.tsx'
+import { wordsNow } from '../../ballot/words.ts'
+import { Competitors, SubItemList } from '../../proceedings/items.tsx'
 import { titleOf, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 import { ChangedSinceSent } from './approval.tsx'
@@ -56,7 +57,9 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
   return (
     <>
       <ItemHeading state={state} item={item} />
-      <Wording item={textBelow(item)} />
+      <Recommendation item={item} />
+      <Wording item={wordsNow(state.agenda, item)} />
+      <Competitors agenda={state.agenda} item={item} />
       <AsMoved item={item} />
       <Background text={item.background} />
       <Papers state={state} item={item.id} />
@@ -89,6 +92,7 @@ function Amendment({ state, item, isAlone }: ItemProps & { isAlone: boolean }): 
     <li>
       <span dir="auto">
         <b>{nameOf(item)}</b> {mover !== '' && <small>{t('item.mover', { name: mover })}</small>}
+        <Competitors agenda={state.agenda} item={item} />
       </span>
       {!isAlone && (
         <GiveButton

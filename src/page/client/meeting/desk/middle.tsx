@@ -11,6 +11,7 @@ import { AmendedStep, AmendingStep, ItemHeading, ItemStep } from './item-step.ts
 import type { Phase } from './phase.ts'
 import { ResultStep } from './result-step.tsx'
 import { candidatesLeft } from './review.ts'
+import { OvertakenStep } from './overtaken-step.tsx'
 import { ReviewStep } from './review-step.tsx'
 import { VotingStep } from './voting-step.tsx'
 import { AskHowInvited, lacksInvitation } from './uninvited.tsx'
@@ -60,6 +61,8 @@ export function Middle({
       return <DividingStep {...phase} state={state} onChange={onChange} />
     case 'amended':
       return <AmendedStep {...phase} onChange={onChange} />
+    case 'overtaken':
+      return <OvertakenStep {...phase} state={state} onChange={onChange} />
     case 'review':
       return <ReviewStep state={state} item={phase.item} review={phase.review} onChange={onChange} />
     case 'voting':

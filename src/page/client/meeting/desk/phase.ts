@@ -6,6 +6,12 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
+import {
+  againstPresent,
+  isOvertaken,
+  presentText,
+} from '../../../../meeting/parts/agenda/standing/clashes.ts'
+import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
 
@@ -46,7 +52,7 @@ export type Local = {
   isRescued?: boolean
   amending?: Amending | null
   dividing?: Dividing | null
-  /** The text as amended, if the chair has edited it. */
+  /** The text as amended, or as an amendment would leave it, if the chair has edited it. */
   wording?: string | undefined
   /** The seats for which nominations are open again. */
   seats?: number | null
@@ -60,6 +66,8 @@ export type Phase =
   | { type: 'dividing'; item: Item; dividing: Dividing }
   /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
   | { type: 'amended'; item: Item; text: string; toWord: Item[] }
+  /** `proposed` is the `present` text of the motion as the amendment would leave it, and `text` what the chair has made of that. */
+  | { type: 'overtaken'; item: Item; motion: Item; present: string; proposed: string; text: string }
   | { type: 'review'; item: Item | undefined; review: Review }
   | { type: 'voting'; poll: Poll }
   | { type: 'result'; result: Result }
@@ -95,6 +103,15 @@ export function isTieOpen(state: State): boolean {
 function amendedOf({ agenda }: State, item: Item, wording: string | undefined): Phase {
   const { text, toWord } = workIn(item, unconfirmedOf(agenda, item))
   return { type: 'amended', item, text: wording ?? text, toWord }
+}
+
+function overtakenOf({ agenda }: State, item: Item, wording: string | undefined): Phase | null {
+  const motion = itemWith(agenda, amendedMotion(item))
+  if (!motion || motion.voted || item.voted) return null
+  const present = presentText(agenda, motion)
+  if (!isOvertaken(present, item)) return null
+  const proposed = againstPresent(present, item)
+  return { type: 'overtaken', item, motion, present, proposed, text: wording ?? proposed }
 }
 
 /** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */
@@ -138,6 +155,8 @@ export function phaseOf(state: State, given: Local): Phase {
     id > (amending?.known ?? 0) && text === amending?.text.trim()
   if (amending && !agenda.some(isAdded)) return { type: 'amending', item, amending }
   if (item.amended) return amendedOf(state, item, wording)
+  const overtaken = overtakenOf(state, item, wording)
+  if (overtaken) return overtaken
   if (dividing && !isDivisionStored(agenda, item, dividing)) return { type: 'dividing', item, dividing }
   if (item.kind === 'election' && (!item.voted || seats !== null)) return { type: 'nominations', item, seats }
   return { type: item.kind === 'amendment' ? 'amendment' : 'item', item }

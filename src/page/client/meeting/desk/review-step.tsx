@@ -149,7 +149,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
                 isMajorityOpen={awaitsAnswer(state, terms)}
                 terms={terms}
                 rules={rules}
-                text={wordsBelow(terms, state.agenda).text}
+                words={wordsBelow(terms, state.agenda)}
               />
               {terms.election && <p class="hint">{needsSentence(terms, rules)}</p>}
             </>

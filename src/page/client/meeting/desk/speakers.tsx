@@ -230,13 +230,42 @@ function GuestSpeaker(): JSX.Element {
   )
 }
 
-function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element {
+const usualSeconds = [30, 60, 90, 120, 180, 300, 600]
+
+/** It holds from the next speaker on. */
+function SpeakingTime({ state, floor }: FloorProps): JSX.Element {
+  const { client } = useTools()
+  const now = floor.seconds ?? state.assembly?.rules.floor?.seconds.speak ?? 0
+  const offered = Array.from(new Set([0, ...usualSeconds, now])).sort((one, other) => one - other)
+  return (
+    <div class="field">
+      <label for="speaking-time">{t('floor.time')}</label>
+      <select
+        id="speaking-time"
+        value={now}
+        onChange={({ currentTarget }) =>
+          client.give({ type: 'speakingtime', seconds: Number(currentTarget.value) })
+        }
+      >
+        {offered.map((seconds) => (
+          <option key={seconds} value={seconds}>
+            {t('floor.minutes', { n: seconds / 60 })}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}
+
+function ChairsFloor({ state, floor }: FloorProps): JSX.Element {
+  const { open, hands } = floor
   const { client } = useTools()
   const [person, choose] = useState<Person | null>(null)
   const [question, write] = useState('')
   return (
     <>
       <GuestSpeaker />
+      <SpeakingTime state={state} floor={floor} />
       <p>
         <GiveButton
           state={state}

@@ -11,5 +11,6 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') return <OutcomeBadge item={item} />
   if (proposed && state === 'planned') return <span class="badge no">{t('state.proposed')}</span>
+  if (state === 'withdrawn' && item.hasFallen) return <span class="hint">{t('state.fallen')}</span>
   return state === 'planned' || state === 'now' ? null : <span class="hint">{t(`state.${state}`)}</span>
 }

@@ -23,7 +23,7 @@ const shortText = 200
 export function VotingStep({ state, poll }: VoteProps): JSX.Element {
   const item = itemWith(state.agenda, poll.item)
   const words = wordsBelow(poll, state.agenda)
-  const isShort = words.text.length <= shortText
+  const isShort = words.text.length <= shortText || item?.kind === 'amendment'
   return (
     <>
       <Heading

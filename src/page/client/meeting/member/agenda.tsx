@@ -1,10 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Background } from '../../ballot/background.tsx'
+import { Background, Recommendation } from '../../ballot/background.tsx'
 import { indentOf, type Item, textBelow } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
-import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
+import { Link, MainButton, Title } from '../../ballot/step.tsx'
+import { ItemWords } from './wording.tsx'
 import { CandidacyLinks, Candidates, takesNames } from './candidates.tsx'
 import { Details } from './details.tsx'
 import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
@@ -66,10 +67,11 @@ function Entry({ item, state, open }: { item: Item; state: State; open: Open }):
         <div class="step">
           {textBelow(item).text !== '' && (
             <p class="step-text" dir="auto">
-              {wordingOf(item)}
+              <ItemWords agenda={state.agenda} item={item} />
             </p>
           )}
           <AsMoved item={item} />
+          <Recommendation item={item} />
           <Background text={background} />
           {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
           {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}

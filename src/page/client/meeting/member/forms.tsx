@@ -1,28 +1,21 @@
-import type { ComponentChildren, JSX } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { asAmended } from '../../../../meeting/parts/agenda/standing/amended.ts'
-import { Changes } from '../../kit/changes.tsx'
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
 import type { Item } from '../../live/assembly/items.ts'
 import type { RequestKind } from '../../live/assembly/floor.ts'
 import { useTools, useKept } from '../../live/hooks.ts'
-import type { Command } from '../../live/protocol.ts'
-import type { State } from '../../live/state.ts'
 import { Answers } from '../../ballot/paper-answers.tsx'
-import { MainButton, Title } from '../../ballot/step.tsx'
 import { requestsIn } from './floor.tsx'
 import { nameOf } from '../../proceedings/items.tsx'
 import { type Person, PersonPicker } from './person-picker.tsx'
-import { useSend } from '../../live/send.ts'
 import type { Sheet } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
-import { Footer } from '../../ballot/footer.tsx'
 import { canChooseProxy, Proxies, proxiesOf } from './proxies.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
-import { fits, LimitedArea, LimitedInput } from '../../kit/limited.tsx'
-import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
-
-type FormProps = { state: State; onClose: () => void }
+import { fits } from '../../kit/limited.tsx'
+import { AmendmentForm } from './amendment-form.tsx'
+import { Field, type FormProps, Frame } from './form-frame.tsx'
+import { maxWords } from '../../../../meeting/voting/words.ts'
 
 /** The form that the user has opened. What is typed in it is kept in the browser, as a vote may come at any time. */
 export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Element {
@@ -41,77 +34,7 @@ export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Ele
   )
 }
 
-type FrameProps = FormProps & {
-  over?: string
-  title: string
-  label: string
-  /** Null until the form is complete. */
-  command: Command | null
-  onStored?: () => void
-  children?: ComponentChildren
-}
-
-function Frame({ state, over, title, label, command, onStored, onClose, children }: FrameProps): JSX.Element {
-  const { send, isBusy } = useSend(state, () => {
-    onStored?.()
-    onClose()
-  })
-  const section = useRef<HTMLElement>(null)
-  useLayoutEffect(() => {
-    const opener = document.activeElement
-    section.current?.querySelector('h2')?.focus()
-    return () =>
-      void requestAnimationFrame(() => {
-        if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus()
-      })
-  }, [])
-  return (
-    <section ref={section} class="step panel" aria-label={title}>
-      {over !== undefined && (
-        <p class="step-over" dir="auto">
-          {over}
-        </p>
-      )}
-      <Title>{title}</Title>
-      {children}
-      <Footer class="step-foot">
-        <MainButton look="other" label={t('back')} onPress={onClose} />
-        <MainButton label={label} onPress={isBusy ? null : command && (() => send(command))} />
-      </Footer>
-    </section>
-  )
-}
-
-type FieldProps = {
-  label: string
-  value: string
-  limit: number
-  rows?: number
-  onWrite: (value: string) => void
-}
-
-function Field({ label, value, limit, rows, onWrite }: FieldProps): JSX.Element {
-  const common = {
-    id: `field-${rows ?? 0}`,
-    value,
-    limit,
-    autocomplete: 'off' as const,
-    dir: 'auto' as const,
-  }
-  return (
-    <div class="field">
-      <label for={common.id}>{label}</label>
-      {rows ? (
-        <LimitedArea {...common} rows={rows} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
-      ) : (
-        <LimitedInput {...common} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
-      )}
-    </div>
-  )
-}
-
 const maxTitle = 200
-const maxText = 10_000
 
 function ProposalForm(props: FormProps): JSX.Element {
   const type = props.state.meeting?.state === 'pending' && !props.state.isGuest ? 'motion' : 'propose'
@@ -131,8 +54,8 @@ function ProposalForm(props: FormProps): JSX.Element {
         title.trim() === '' ||
         isLate ||
         !fits(title, maxTitle) ||
-        !fits(text, maxText) ||
-        !fits(background, maxText)
+        !fits(text, maxWords) ||
+        !fits(background, maxWords)
           ? null
           : { type, title, ...words }
       }
@@ -142,55 +65,15 @@ function ProposalForm(props: FormProps): JSX.Element {
         {!isLate && s('propose.more')} {type === 'motion' && motionDeadline(props.state, language)}
       </p>
       <Field label={s('propose.name')} value={title} limit={maxTitle} onWrite={setTitle} />
-      <Field label={s(`${type}.text`)} value={text} limit={maxText} rows={3} onWrite={setText} />
+      <Field label={s(`${type}.text`)} value={text} limit={maxWords} rows={3} onWrite={setText} />
       {(type === 'motion' || background !== '') && (
         <Field
           label={s('motion.background')}
           value={background}
-          limit={maxText}
+          limit={maxWords}
           rows={2}
           onWrite={setBackground}
         />
-      )}
-    </Frame>
-  )
-}
-
-function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
-  const [draft, keep] = useKept<{ original: string; text: string } | null>(`amendment.${item.id}`, null)
-  const original = wordingOf(item)
-  const start = textToAmend(props.state.agenda, item)
-  // Another amendment may have been carried since the draft was begun.
-  const text = !draft
-    ? start
-    : draft.original === start
-      ? draft.text
-      : (asAmended(start, draft) ?? draft.text)
-  const isChanged = [original, start].every((known) => known.trim() !== text.trim())
-  return (
-    <Frame
-      {...props}
-      over={nameOf(item)}
-      title={t('amend.title')}
-      label={s(isChanged ? 'amend.send' : 'amend.first')}
-      command={isChanged ? { type: 'amend', item: item.id, text, original } : null}
-      onStored={() => keep(null)}
-    >
-      <Field
-        label={s('amend.field')}
-        value={text}
-        limit={maxText}
-        rows={5}
-        onWrite={(typed) => keep({ original: start, text: typed })}
-      />
-      {isChanged && (
-        <>
-          <h3>{s('amend.preview')}</h3>
-          <p class="step-text" dir="auto">
-            <Changes before={original} after={text} />
-          </p>
-          <p class="hint">{s('amend.more')}</p>
-        </>
       )}
     </Frame>
   )

@@ -6,15 +6,19 @@ import { usePart } from '../use-part.ts'
 import { OwnNominations } from './candidates.tsx'
 import { ShowOfHands } from './floor.tsx'
 import { hasHallDuty } from './hall.tsx'
+import { isOfLongForm } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 
+type NoticesProps = { state: State; isToVote: boolean; hasForm: boolean }
+
 /** What needs the user on any tab. While they have a ballot to cast, only what concerns a vote takes room from it. */
-export function Notices({ state, isToVote }: { state: State; isToVote: boolean }): JSX.Element {
+export function Notices({ state, isToVote, hasForm }: NoticesProps): JSX.Element {
   const { client } = useTools()
   const isOfVote = ({ command }: Refusal): boolean =>
     command?.type === 'vote' || (command !== null && 'poll' in command && command.poll === state.poll?.id)
   const refusals = state.refusals.filter(
-    (one) => one.command?.type !== 'message' && (!isToVote || isOfVote(one)),
+    (one) =>
+      one.command?.type !== 'message' && (!isToVote || isOfVote(one)) && !(hasForm && isOfLongForm(one)),
   )
   // The officers' refusals come with the hall's part. Anybody else who gets one of them loads it then.
   const { part } = usePart('hall', hasHallDuty(state) || !refusals.every(isCommonRefusal))

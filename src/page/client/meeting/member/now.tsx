@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
-import { Background } from '../../ballot/background.tsx'
+import { Background, Recommendation } from '../../ballot/background.tsx'
 import { type Item, textBelow } from '../../live/assembly/items.ts'
 import type { Floor } from '../../live/assembly/floor.ts'
 import { currentResult, useKept } from '../../live/hooks.ts'
@@ -8,7 +8,8 @@ import { Papers } from '../papers.tsx'
 import type { Result as Ended } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Result } from '../question/result.tsx'
-import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
+import { Link, MainButton, Title } from '../../ballot/step.tsx'
+import { Competing, ItemWords } from './wording.tsx'
 import { Before } from './before.tsx'
 import { CandidacyLinks, candidacyOf, Candidates, takesNames } from './candidates.tsx'
 import { DemandLinks } from './demand.tsx'
@@ -52,10 +53,10 @@ export function Now({ state, open }: NowProps): JSX.Element {
   return <Debate state={state} open={open} item={item} />
 }
 
-const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
+const Wording = ({ agenda, item }: { agenda: readonly Item[]; item: Item | undefined }): JSX.Element | null =>
   item && textBelow(item).text !== '' ? (
     <p class="step-text" dir="auto">
-      {wordingOf(item)}
+      <ItemWords agenda={agenda} item={item} />
     </p>
   ) : null
 
@@ -83,7 +84,7 @@ const Turn = ({
       </p>
     </div>
     <DemandLinks state={state} />
-    <Wording item={item} />
+    <Wording agenda={state.agenda} item={item} />
     <Footer class="step-foot">
       <p class="step-links">
         <AmendLink state={state} open={open} item={item} />
@@ -162,7 +163,8 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       <Title>{item ? titleOf(item) : t('open.title')}</Title>
       {!item && next && <p dir="auto">{t('open.next', { item: titleOf(next) })}</p>}
       {!item && <p class="hint">{t('open.more')}</p>}
-      <Wording item={item} />
+      <Recommendation item={item} />
+      <Wording agenda={state.agenda} item={item} />
       {item && <AsMoved item={item} />}
       <Background text={item?.background} />
       <Papers state={state} item={item?.id ?? null} />
@@ -183,7 +185,9 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
           <summary>
             <ItemLine agenda={agenda} item={one} />
           </summary>
-          <Wording item={one} />
+          <Wording agenda={state.agenda} item={one} />
+          <Competing agenda={agenda} item={one} />
+          <Background text={one.background} />
           {one.mover !== '' && <p class="hint">{t('item.mover', { name: one.mover })}</p>}
         </details>
       ))}

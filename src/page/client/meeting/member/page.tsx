@@ -39,6 +39,10 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
+  const { part: passages } = usePart(
+    'passages',
+    state.agenda.some(({ original }) => original !== undefined),
+  )
   const { part: forms } = usePart(
     'forms',
     asked !== null || isAhead || wanted === 'agenda' || wanted === 'people',
@@ -102,7 +106,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
       <main>
         <div class="stage">
           <Contained until={poll?.id}>
-            <Notices state={state} isToVote={isToVote} />
+            <Notices state={state} isToVote={isToVote} hasForm={Boolean(sheet)} />
           </Contained>
           <div role="status">
             {tab !== 'hall' && !isToVote && <CallToHall state={state} onGo={() => show('hall')} />}
@@ -116,7 +120,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
           {/* A ballot stays mounted behind other tabs: it keeps its marks, and a teller's page goes on signing. */}
           <div {...panel('now')}>
             {poll ? (
-              <Ballot key={poll.id} state={state} poll={poll} />
+              <Ballot key={poll.id} state={state} poll={poll} Amendment={passages?.AmendmentOnBallot} />
             ) : (
               <Contained until={state.agenda}>
                 <Now state={state} open={open} />

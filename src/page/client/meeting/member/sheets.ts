@@ -1,4 +1,5 @@
 import { replaceAddress } from '../../kit/tab.ts'
+import type { Refusal } from '../../live/state.ts'
 
 /** A form that takes the place of a tab until it is sent or left. */
 export type Sheet =
@@ -14,3 +15,7 @@ export function takeLinkedSheet(): Sheet | null {
   replaceAddress(location.pathname + location.search)
   return { type }
 }
+
+/** The forms for these commands can be long, so they show a refusal themselves, beside their button. */
+export const isOfLongForm = ({ command }: Refusal): boolean =>
+  command?.type === 'amend' || command?.type === 'motion' || command?.type === 'propose'

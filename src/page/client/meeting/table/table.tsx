@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { Background } from '../../ballot/background.tsx'
+import { Background, Recommendation } from '../../ballot/background.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
@@ -287,6 +287,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
           >
             {isOpen && <UndecidedWholes motions={agenda.filter((one) => isLeft(one, item))} />}
             <Wording item={textBelow(item)} />
+            <Recommendation item={item} />
             <Background text={item.background} isFolded />
             <AsMoved item={item} />
             <Papers state={state} item={item.id} />

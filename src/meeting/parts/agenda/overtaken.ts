@@ -1,0 +1,65 @@
+// What the chair does with an amendment whose words have changed since it was moved.
+
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import { refuse } from '../../model/rejections.ts'
+import { amendmentOf, usualTitle } from './amendment.ts'
+import { changeItem, itemOf, noItem, type Patch } from './items.ts'
+import { isOvertaken, presentText } from './standing/clashes.ts'
+import { amendedMotion } from './tree.ts'
+import type { Agenda, Item, Overtaking } from './types.ts'
+
+function rewording(
+  agenda: Agenda,
+  [amendment, motion]: [Item, Item],
+  words: Readonly<{ text: string; original: string }>,
+  asked: number | null,
+): Patch | Rejection {
+  if (motion.amended) return refuse('textUnconfirmed')
+  const fields = amendmentOf(agenda, { ...words, item: motion.id }, asked)
+  if (isRejection(fields)) return fields
+  const { title, text, original = '' } = amendment
+  const hasUsualTitle = title === usualTitle(motion, original, text)
+  return {
+    ...words,
+    title: hasUsualTitle ? fields.title : title,
+    asMoved: amendment.asMoved ?? { title, text, original },
+  }
+}
+
+/** `asked` is the item being voted on. */
+export function settleOvertaken(
+  agenda: Agenda,
+  command: Overtaking,
+  asked: number | null,
+): { agenda: Agenda; lines: SystemLine[] } | Rejection {
+  const amendment = itemOf(agenda, command.item)
+  const motion = itemOf(agenda, amendedMotion(amendment))
+  if (!amendment || !motion) return noItem
+  if (!isOvertaken(presentText(agenda, motion), amendment)) return refuse('notOvertaken')
+  const patch =
+    command.type === 'fall'
+      ? ({ state: 'withdrawn', hasFallen: true } as const)
+      : rewording(agenda, [amendment, motion], { text: command.text, original: command.original }, asked)
+  if (isRejection(patch)) return patch
+  const after = changeItem(agenda, amendment.id, patch, { asked, isFixed: true })
+  if (isRejection(after)) return after
+  const code = command.type === 'fall' ? 'amendmentFell' : 'amendmentReworded'
+  return { agenda: after, lines: amendment.label ? [systemLine(code, { item: amendment.label })] : [] }
+}
+
+/** After an annulment, an amendment that has not been put is as it was moved, unless its words are still gone. */
+export function withOvertakenRestored(agenda: Agenda, motion: Item): Agenda {
+  const present = presentText(agenda, motion)
+  return agenda.map((item) => {
+    const { asMoved, ...rest } = item
+    const hasFallen = item.hasFallen === true && item.state === 'withdrawn'
+    if (amendedMotion(item) !== motion.id || item.voted || !(asMoved || hasFallen)) return item
+    const restored = {
+      ...rest,
+      ...asMoved,
+      ...(hasFallen && { hasFallen: false, state: 'planned' as const }),
+    }
+    return isOvertaken(present, restored) ? item : restored
+  })
+}

@@ -1,0 +1,32 @@
+// What the transcript says of the words that a question puts.
+
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import { wordLines } from '../../voting/word-lines.ts'
+import type { PutWords } from '../../voting/words.ts'
+import { itemOf } from './items.ts'
+import { adoptingAnswer } from './standing/adopting.ts'
+import { againstPresent, presentText } from './standing/clashes.ts'
+import { isNumbered, passagesOf, passageText } from './standing/passages.ts'
+import { amendedMotion } from './tree.ts'
+import type { Agenda, Item } from './types.ts'
+
+type Put = PutWords & Parameters<typeof adoptingAnswer>[0]
+
+/** An amendment of a long motion has its passages in place of the whole text. */
+function passagesPut(agenda: Agenda, amendment: Item): Pick<PutWords, 'text'> {
+  const motion = itemOf(agenda, amendedMotion(amendment))
+  const present = motion && amendment.original ? presentText(agenda, motion) : ''
+  if (!isNumbered(present)) return {}
+  return { text: passagesOf(present, againstPresent(present, amendment)).map(passageText).join(' ') }
+}
+
+/** A declared outcome has no answers to explain. */
+export function putLines(agenda: Agenda, number: number, put: Put & { declared?: unknown }): SystemLine[] {
+  const item = put.items ? undefined : itemOf(agenda, put.subjects?.[0]?.id ?? null)
+  if (!item) return wordLines(number, put)
+  const answer = put.declared ? undefined : adoptingAnswer(put, item)
+  return [
+    ...wordLines(number, { ...put, ...passagesPut(agenda, item) }),
+    ...(answer ? [systemLine('answerAdopts', { number, item: item.label, answer })] : []),
+  ]
+}

@@ -1,0 +1,98 @@
+// Amendments that change the same sentence. Pages import this file, so it must import nothing server-only.
+
+import { diffArrays } from 'diff'
+import { amendedMotion, type TreeItem } from '../tree.ts'
+import { asAmended, type Edit } from './amended.ts'
+import { unconfirmedOf, workIn } from './work-in.ts'
+
+type Amendment = Readonly<{ text: string; original?: string | undefined }>
+
+type AgendaItem = TreeItem & {
+  title: string
+  text: string
+  original?: string
+  state: string
+  unconfirmed?: readonly number[]
+}
+
+/** Sentences, and the gaps between them. */
+const sentencesOf = (text: string): string[] => text.split(/(\n+|(?<=[.!?]) +(?=\P{Ll}))/u)
+
+function sentenceEdits(before: string, after: string): Edit[] {
+  const edits: Edit[] = []
+  let at = 0
+  for (const { value, added, removed } of diffArrays(sentencesOf(before), sentencesOf(after))) {
+    const text = value.join('')
+    if ((added || removed) && edits.at(-1)?.to !== at) edits.push({ from: at, to: at, added: '' })
+    if (!added) at += text.length
+    const edit = edits.at(-1)
+    if (edit && added) edit.added += text
+    if (edit && removed) edit.to = at
+  }
+  return edits
+}
+
+const known = new WeakMap<Amendment, readonly string[]>()
+
+/** The sentences that an amendment changes or strikes. */
+function sentencesChangedBy(amendment: Amendment): readonly string[] {
+  const { original = '', text } = amendment
+  const sentences =
+    known.get(amendment) ??
+    sentenceEdits(original, text)
+      .flatMap(({ from, to }) => sentencesOf(original.slice(from, to)))
+      .filter((one) => one.trim() !== '')
+  known.set(amendment, sentences)
+  return sentences
+}
+
+/** The place of the first sentence that an amendment changes. */
+export function positionOf({ original = '', text }: Amendment): number {
+  let same = 0
+  while (same < original.length && original[same] === text[same]) same++
+  return sentencesOf(`${original.slice(0, same)}X`).length
+}
+
+export const areCompeting = (one: Amendment, other: Amendment): boolean =>
+  sentencesChangedBy(one).some((sentence) => sentencesChangedBy(other).includes(sentence))
+
+/** The other amendments of its motion that change one of its sentences, and are still on the agenda or proposed. */
+export function competitorsOf<Item extends AgendaItem>(items: readonly Item[], amendment: Item): Item[] {
+  const motion = amendedMotion(amendment)
+  if (motion === null) return []
+  return items.filter(
+    (one) =>
+      one !== amendment &&
+      amendedMotion(one) === motion &&
+      one.state !== 'withdrawn' &&
+      areCompeting(one, amendment),
+  )
+}
+
+/** A motion's text with all that was carried, whether the chair has confirmed that yet or not. */
+export const presentText = (items: readonly AgendaItem[], motion: AgendaItem): string =>
+  workIn(motion, unconfirmedOf(items, motion)).text
+
+/** Whether words that an amendment changes have changed since it was moved. Then a person has to word it, or let it fall. */
+export function isOvertaken(present: string, amendment: Amendment): boolean {
+  const { original, text } = amendment
+  if (!original || original === present) return false
+  const sentences = new Set(sentencesOf(present))
+  return (
+    sentencesChangedBy(amendment).some((one) => !sentences.has(one)) ||
+    asAmended(present, { original, text }) === null
+  )
+}
+
+/** The present text as an amendment would leave it. Where both have changed the same words, the mover's sentences stand. */
+export function againstPresent(present: string, { original = present, text }: Amendment): string {
+  const merged = asAmended(present, { original, text })
+  if (merged !== null) return merged
+  const own = sentenceEdits(original, text)
+  const others = sentenceEdits(original, present).filter((other) =>
+    own.every(({ from, to }) => other.to <= from || to <= other.from),
+  )
+  return [...others, ...own]
+    .sort((one, other) => one.from - other.from || one.to - other.to)
+    .reduceRight((words, { from, to, added }) => words.slice(0, from) + added + words.slice(to), original)
+}

@@ -1,0 +1,140 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { ask, toldOf } from '../../support/assembly.ts'
+import { programme } from '../../support/programme.ts'
+import { memberNames, motion, occurrences, RealMeeting } from '../../support/real-meeting.ts'
+import { sharedAssociation } from '../../support/shared-association.ts'
+
+const meeting = await RealMeeting.foundIn(await sharedAssociation(), 6, 'Sue')
+const { club } = meeting
+const [won, lost] = [
+  [5, 1, 0],
+  [1, 5, 0],
+]
+
+function amend(title: string, from: string, to: string, more = {}): Promise<void> {
+  const original = meeting.item('Programme').text
+  return meeting.on('Programme', 'amend', {
+    title,
+    original,
+    text: original.replace(from, to),
+    mover: 'Bo',
+    ...more,
+  })
+}
+
+const put = (title: string, tally: number[]) => meeting.hands(title, tally, { purpose: 'amendment' })
+const confirm = (from: string, to: string) =>
+  meeting.on('Programme', 'item', { text: meeting.item('Programme').text.replace(from, to) })
+
+async function invitation(): Promise<string> {
+  const { link } = await club.ok('POST', `/meetings/${meeting.id}/invitations/link`, {
+    member: meeting.ids.Bo,
+  })
+  return (await club.request('GET', new URL(link).pathname, {})).text
+}
+
+test('a motion of 30,000 characters with 60 amendments is printed once, and decided', async () => {
+  const text = programme(60, 5)
+  assert.ok(text.length > 30_000)
+  await meeting.call([motion('Programme', text)])
+  for (let n = 60; n > 0; n--) await amend(`A${n}`, `${1000 + n}`, `${2000 + n}`)
+  assert.deepEqual([meeting.item('A1').label, meeting.item('A60').label], ['1.1', '1.60'])
+  const book = await invitation()
+  assert.match(book, /1\.7 Paragraph 7 · Bo.*?<del>1007<\/del><ins>2007<\/ins>/)
+  assert.equal(occurrences(book, 'Branch 7.4 '), 1)
+
+  await meeting.open(...memberNames(6))
+  for (let n = 1; n <= 60; n++) {
+    await put(`A${n}`, n % 20 === 0 ? won : lost)
+    if (n % 20 === 0) await confirm(`${1000 + n}`, `${2000 + n}`)
+  }
+  await meeting.hands('Programme', won, { purpose: 'motion' })
+  assert.ok(
+    meeting.desk
+      .lines()
+      .some(({ message }) => message.includes('"¶ 7 The federation pays for [1007 → 2007] maps')),
+  )
+  const { short, text: full, facts } = await meeting.finish()
+  assert.equal(facts.items.find(({ title }) => title === 'A7').text, text.replace('1007', '2007'))
+  assert.deepEqual(
+    [short, full].map((one) => occurrences(one, 'Branch 7.4 ')),
+    [1, 3],
+  )
+  assert.match(short, /Paragraph 7: Replace “1007” by “2007”.*Resolved: .*1019.*2020.*2040.*2060/s)
+})
+
+test('a competitor of a carried amendment is worded anew or falls, and an annulment restores it', async () => {
+  const text = programme(5)
+  await meeting.call([motion('Programme', text)])
+  await amend('More', '1003', '4500', { background: 'Prices have risen.' })
+  await amend('Some', '1003', '3500')
+  await amend('None', ' 1003 courses a year', ' no courses')
+  await amend('Other', '1005', '1')
+  assert.match(
+    await invitation(),
+    /Reason: Prices have risen.*1\.2 Paragraph 3 · Bo · competes with 1\.1 and 1\.3/s,
+  )
+  await meeting.open(...memberNames(6))
+  const fall = (title: string) => ask(meeting.desk, { type: 'fall', item: meeting.item(title).id })
+  const reword = () => {
+    const original = meeting.item('Programme').text
+    return meeting.on('Some', 'reword', { original, text: original.replace('4500', '3500') })
+  }
+  assert.match(await fall('None'), /still in the motion/)
+
+  await put('More', won)
+  await confirm('1003', '4500')
+  assert.match(await fall('Other'), /still in the motion/)
+  await meeting.on('None', 'fall')
+  await reword()
+  await meeting.on('More', 'annul', { reason: 'Miscounted' })
+  assert.deepEqual([meeting.item('None').state, meeting.item('Some').original], ['planned', text])
+
+  await meeting.hands('More', won, { purpose: 'amendment', question: 'More, again' })
+  await confirm('1003', '4500')
+  await meeting.on('None', 'fall')
+  await reword()
+  await put('Some', lost)
+  await put('Other', lost)
+  await meeting.hands('Programme', won, { purpose: 'motion' })
+  const { short, text: full } = await meeting.finish()
+  assert.match(
+    short,
+    /Replace “4500” by “3500”\.\s+As moved: Paragraph 3: Replace “1003” by “3500”\.\s+The chair worded it/,
+  )
+  for (const minutes of [short, full]) {
+    assert.match(minutes, /It fell without a vote/)
+    assert.doesNotMatch(minutes, /Withdrawn|wording differs|Not announced/)
+  }
+})
+
+test('a recommendation stands beside its motion, and a question about it says which answer adopts the motion', async () => {
+  await meeting.call([motion('Dogs', 'Dogs may come.')])
+  await meeting.on('Dogs', 'item', {
+    recommends: 'reject',
+    recommendedBy: 'the committee',
+    recommendedFor: 'They chase sheep.',
+  })
+  const sentence = /Recommendation of the committee: reject the motion\. They chase sheep\./
+  assert.match(await invitation(), sentence)
+  await meeting.open(...memberNames(6))
+  await meeting.hands('Dogs', won, { purpose: 'motion', question: 'Do you follow the advice?' })
+  await meeting.desk.line('Question 1: item 1 is adopted by the answer "Yes"')
+  const { short, text } = await meeting.finish()
+  for (const minutes of [short, text]) assert.match(minutes, sentence)
+})
+
+test('the chair changes the speaking time, and the rules stay', async () => {
+  await meeting.call([], { floor: { mode: 'free', quietFirst: false, seconds: { speak: 180 } } })
+  await meeting.open(...memberNames(6))
+  await meeting.give(
+    { type: 'speakingtime', seconds: 60 },
+    { type: 'enqueue', name: 'A guest' },
+    { type: 'call' },
+  )
+  await meeting.desk.line('The speaking time is 60 seconds from now on')
+  const { speaker, seconds } = await toldOf(meeting.desk, 'floor', (floor) => floor.speaker)
+  assert.deepEqual([seconds, speaker.left <= 60_000], [60, true])
+  assert.equal((await meeting.finish()).facts.rules.floor.seconds.speak, 180)
+})

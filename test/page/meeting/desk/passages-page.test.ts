@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict'
+import { suite, test } from 'node:test'
+import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
+import { atDesk, castAll, confirm, goOn } from '../../../support/desk-page.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
+import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
+import { paragraphOf, programme } from '../../../support/programme.ts'
+import { secretRules } from '../../../support/secret-vote.ts'
+
+suite('a long motion on the pages', { skip: noChromium }, async () => {
+  const served = await servePages(() => ['-rate', '0'])
+  const text = programme(30, 2)
+  const amendment = (to: string) => ({
+    type: 'amend',
+    item: 1,
+    original: text,
+    text: text.replace('1024', to),
+  })
+
+  async function meetingWith(t, ...amendments: object[]) {
+    const desk = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'items', items: [{ kind: 'motion', title: 'Programme', text }] },
+      ...amendments,
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+    ])
+    const phone = await visit(t, served.browser, served.plenum, desk.meeting, 6, { viewport: smallPhone })
+    return { ...desk, phone }
+  }
+
+  test('a member picks a paragraph, and a refusal stands beside the button', async (t) => {
+    const { phone, chair } = await meetingWith(t)
+    await scrollAndPress(button(phone, 'Move an amendment'))
+    await lookAt(phone, 'passages-pick')
+    await scrollAndPress(button(phone, 'Amend paragraph 24'))
+    const field = phone.getByLabel('Edit the text')
+    assert.equal(await field.inputValue(), paragraphOf(24, 2))
+    await field.fill(paragraphOf(24, 2).replace(' ', '  '))
+    await press(button(phone, 'Move it'))
+    await assertInSight(phone.getByText('changes nothing'), button(phone, 'Move it'))
+    await field.fill(paragraphOf(24, 2).replace('1024', '4500'))
+    await phone.getByLabel('Your reason').fill('Prices have risen.')
+    await lookAt(phone, 'passages-amend')
+    await press(button(phone, 'Move it'))
+    await goOn(chair, /1024 → 4500/)
+    await assertInSight(chair.locator('ins', { hasText: '4500' }), chair.getByText('Prices have risen.'))
+  })
+
+  test('the desk enters a recommendation and a speaking time, and the ballot explains a question of her own', async (t) => {
+    const { phone, chair } = await meetingWith(t)
+    await scrollAndPress(button(chair, 'Options'))
+    await chair.getByLabel('Speaking time').selectOption('1 minute')
+    await lookAt(chair, 'passages-time')
+    await phone.getByText('The speaking time is 60 seconds').first().waitFor({ state: 'attached' })
+    await press(button(chair, 'Back to the meeting'))
+    await scrollAndPress(chair.getByText('More actions'))
+    await scrollAndPress(button(chair, 'Edit the item'))
+    await scrollAndPress(chair.locator('summary', { hasText: 'Recommendation' }))
+    await scrollAndPress(radio(chair, 'Reject'))
+    await chair.getByLabel('Recommended by').fill('the committee')
+    await lookAt(chair, 'passages-recommend')
+    await scrollAndPress(button(chair, 'Save'))
+    await assertInSight(phone.getByText('Recommendation of the committee: reject the motion.'))
+    await goOn(chair, 'Put to the vote')
+    await chair.getByLabel('Question').fill('Do you follow the committee?')
+    await goOn(chair, 'Start the vote')
+    await assertInSight(phone.getByText('“Yes” adopts the motion.'), radio(phone, 'Yes'))
+    await picture(phone, 'passages-adopts-phone')
+  })
+
+  test('once its competitor is carried, no page shows an amendment against words that have gone', async (t) => {
+    const { meeting, members, chair, phone } = await meetingWith(
+      t,
+      amendment('4500'),
+      amendment('3500'),
+      amendment('1'),
+    )
+    const hall = `/meeting/${meeting.id}/${meeting.key(0)}/hall`
+    const screen = await openPage(t, served.browser, served.plenum, hall, { viewport: laptop })
+    async function assertPassage(name: string, struck: string, added: string): Promise<void> {
+      for (const [where, page] of Object.entries({ phone, screen, desk: chair })) {
+        await picture(page, `passages-${name}-${where}`)
+        const marks = [page.locator('del', { hasText: struck }), page.locator('ins', { hasText: added })]
+        await assertInSight(
+          ...[...marks, page.getByText('Paragraph 24')].map((one) => one.filter({ visible: true }).first()),
+        )
+      }
+    }
+    await screen.getByText('1001 maps').waitFor()
+    await picture(screen, 'passages-motion-screen')
+    await goOn(chair, /1024 → 4500/)
+    await assertInSight(chair.getByText('Competes with 1.2 and 1.3'))
+    await goOn(chair, 'Vote on the amendment')
+    await lookAt(chair, 'passages-review')
+    await goOn(chair, 'Start the vote')
+    await assertInSight(radio(phone, 'Yes'))
+    await assertPassage('first', '1024', '4500')
+    await castAll(members, /4500/, [0, 0, 0, 0, 1])
+    await goOn(chair, 'End and count')
+    await confirm(chair, 'End and count')
+    await goOn(chair, 'Back to the motion')
+    await lookAt(chair, 'passages-confirm')
+    await goOn(chair, /^Confirm/, /1024 → 3500/)
+    await assertInSight(chair.getByText('1.1 was carried.'))
+    await assertPassage('overtaken', '4500', '3500')
+    await lookAt(chair, 'passages-overtaken')
+    await goOn(chair, 'Word it like this', 'Vote on the amendment', 'Start the vote')
+    await assertInSight(radio(phone, 'Yes'))
+    await assertPassage('second', '4500', '3500')
+    await castAll(members, /4500 → 3500/, [1, 1, 1, 1, 0])
+    await goOn(chair, 'End and count')
+    await confirm(chair, 'End and count')
+    await goOn(chair, /1024 → 1$/)
+    await press(button(chair, 'It falls'))
+    await assertInSight(chair.locator('.desk-agenda').getByText('fallen'))
+  })
+})

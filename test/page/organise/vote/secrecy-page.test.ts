@@ -40,7 +40,7 @@ suite('the secrecy that the form of a vote proposes', { skip: noChromium }, asyn
     assert.ok(await byPost(page).isChecked())
     await fillIn(page)
     await see(page, 'secrecy-proposed')
-    await page.getByText(/^2 voters have no e-mail address\. Anybody can work out/).waitFor()
+    await page.getByText(/^2 voters have no e-mail address\. Their letter has a postal ballot/).waitFor()
     assert.deepEqual(await stored(page), ['secret', true, 'server', 'limited'])
   })
 

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { freePort } from '../../../demo/port.ts'
 import { newListLink } from '../../../src/association/invitations/own-links.ts'
+import { handleOf } from '../../../src/edge/handles/key-cookie.ts'
 import { Association, openAssociation } from '../../support/association.ts'
+import { withHandle } from '../../support/copied-addresses.ts'
 import { inHours, makeLongVote } from '../../support/long-vote.ts'
 import { client, newSigningKey, openOidcProvider } from '../../support/providers.ts'
 import { runPlenum } from '../../support/server.ts'
@@ -157,6 +159,10 @@ suite('signing in by OpenID Connect', async () => {
     )
     assertRefused(await new Surfer(club).ask(start, { headers: { 'sec-fetch-site': 'cross-site' } }), expired)
     assertRefused(await signIn(club, 'ed', start), /belongs to another member/)
+    const [secret, browser] = [start.slice(-54), new Surfer(club)]
+    assertRefused(await browser.ask(withHandle(start)), expired)
+    browser.cookiesAt().set(handleOf(secret), secret)
+    assertRefused(await browser.signIn('ed', withHandle(start)), /belongs to another member/)
     assert.equal(headingOf(await signIn(club, 'cy', start)), 'Cy')
     assertRefused(await signIn(club, 'cy', await connecting(di)), /belongs to another member/)
     assert.equal(headingOf(await signIn(club, 'cy')), 'Cy')

@@ -143,6 +143,11 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
 
     await page.goto(`${base}${path}/vote#code`)
     await press(radio(page, 'Yes'))
+    const prefix = `plenum:${nameFor(`/club${path}/vote`)}:`
+    const storedNames = (): Promise<string[]> => page.evaluate('Object.keys(localStorage)')
+    await until('the draft is filed under the key', async () =>
+      (await storedNames()).some((name) => name.startsWith(prefix)),
+    )
     await press(button(page, /^Review/))
     await press(button(page, 'Send my vote'))
     await press(button(page, /^Done/))

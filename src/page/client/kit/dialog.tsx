@@ -19,6 +19,15 @@ export type Question = {
 /** The second click of a double click that opened the dialog must not be its answer. */
 const armMs = 500
 
+export function useArmed(): boolean {
+  const [isArmed, arm] = useState(false)
+  useEffect(() => {
+    const timer = setTimeout(() => arm(true), armMs)
+    return () => clearTimeout(timer)
+  }, [])
+  return isArmed
+}
+
 /** Confirms an irreversible action. Cancel has the focus, and a double click cannot trigger the confirmation. */
 export function AskDialog({
   title,
@@ -33,15 +42,11 @@ export function AskDialog({
 }: Question): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null)
   const back = useRef<HTMLButtonElement>(null)
-  const [isArmed, arm] = useState(false)
+  const isArmed = useArmed()
   const id = useId()
   useLayoutEffect(() => {
     dialog.current?.showModal()
     back.current?.focus()
-  }, [])
-  useEffect(() => {
-    const timer = setTimeout(() => arm(true), armMs)
-    return () => clearTimeout(timer)
   }, [])
   return (
     <dialog ref={dialog} aria-labelledby={`${id}t`} aria-describedby={`${id}d`} onClose={onClose}>

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import english from '../../../texts/en/device.json' with { type: 'json' }
+import { useArmed } from '../kit/dialog.tsx'
 import { askAboutCookie } from '../kit/key-cookie.ts'
 import { hasHandle } from '../kit/key.ts'
 import { request } from '../kit/request.ts'
@@ -46,7 +47,9 @@ export function CopyOwnLink(): JSX.Element | null {
 /** Forgetting leaves the meeting, so it stands only beside that warning, or after it. Stored papers stay: a lost one cannot be replaced. */
 export function OwnDevice(): JSX.Element | null {
   const { client } = useTools()
+  const isArmed = useArmed()
   async function forget(): Promise<void> {
+    if (!isArmed) return
     client.leave()
     await askAboutCookie(withKey(pagePath), 'delete')
     location.reload()
@@ -54,7 +57,7 @@ export function OwnDevice(): JSX.Element | null {
   if (!hasHandle()) return null
   return (
     <div class="own-device">
-      <button type="button" class="slim" onClick={() => void forget()}>
+      <button type="button" class="slim" aria-disabled={!isArmed} onClick={() => void forget()}>
         {t('forget')}
       </button>
       <CopyOwnLink />

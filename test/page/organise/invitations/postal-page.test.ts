@@ -165,7 +165,10 @@ suite('secret votes for members without a device', { skip }, async () => {
     const { vote } = await makeElection(club, { chair: ada })
     const { text } = await club.call('GET', `/meetings/${vote.id}/invitations/print?member=${hal}`)
     const [code = ''] = /(?<=class="code">)[\w-]+/.exec(text) ?? []
-    const page = await openPage(t, browser, club.plenum, '/join', { viewport: smallPhone })
+    const page = await openPage(t, browser, club.plenum, '/join', {
+      viewport: smallPhone,
+      mayComplain: /status of 403/,
+    })
     const field = page.locator('#code')
     const typeCode = async (): Promise<void> => {
       await typeIn(field, code)

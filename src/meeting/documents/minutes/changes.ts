@@ -24,7 +24,7 @@ const marked = ({ pieces }: Passage): Piece[] =>
 
 export const markedPassages = (before: string, after: string, t: MinutesTexts): MarkedPassage[] =>
   passagesOf(before, after).map((passage) => ({
-    label: passage.place ? t('place', placeValues(passage.place)) : '',
+    label: passage.place ? t('paragraphs', placeValues(passage.place)) : '',
     pieces: marked(passage),
   }))
 

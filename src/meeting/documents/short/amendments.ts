@@ -25,7 +25,7 @@ function changeText(before: string | undefined, after: string, wording: ShortWor
       side('struck') === ''
         ? wording.short('amendment.insert', { after: side('added') })
         : replacements({ before: side('struck'), after: side('added') })
-    return place ? t('labelled', { label: t('place', placeValues(place)), text }) : text
+    return place ? t('labelled', { label: t('paragraphs', placeValues(place)), text }) : text
   })
   return passages.join('\n')
 }

@@ -60,7 +60,7 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await scrollAndPress(radio(chair, 'Reject'))
     await chair.getByLabel('Recommended by').fill('the committee')
     await lookAt(chair, 'passages-recommend')
-    await scrollAndPress(button(chair, 'Save'))
+    await scrollAndPress(button(chair, 'Save the item'))
     await assertInSight(phone.getByText('Recommendation of the committee: reject the motion.'))
     await goOn(chair, 'Put to the vote')
     await chair.getByLabel('Question').fill('Do you follow the committee?')

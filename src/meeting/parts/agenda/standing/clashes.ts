@@ -15,8 +15,8 @@ type AgendaItem = TreeItem & {
   unconfirmed?: readonly number[]
 }
 
-/** Sentences, and the gaps between them. */
-const sentencesOf = (text: string): string[] => text.split(/(\n+|(?<=[.!?]) +(?=\P{Ll}))/u)
+/** Sentences, and the signs and spaces between them. */
+const sentencesOf = (text: string): string[] => text.split(/([.!?]?\n+|[.!?] +(?=\P{Ll})|[.!?]$)/u)
 
 function sentenceEdits(before: string, after: string): Edit[] {
   const edits: Edit[] = []
@@ -41,7 +41,7 @@ function sentencesChangedBy(amendment: Amendment): readonly string[] {
     known.get(amendment) ??
     sentenceEdits(original, text)
       .flatMap(({ from, to }) => sentencesOf(original.slice(from, to)))
-      .filter((one) => one.trim() !== '')
+      .filter((one) => /[^.!?\s]/.test(one))
   known.set(amendment, sentences)
   return sentences
 }

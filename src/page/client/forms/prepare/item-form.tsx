@@ -293,7 +293,6 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               onChange={(background) => change({ background })}
             />
           )}
-          {kind === 'motion' && <RecommendationFields item={item} onChange={change} />}
           <div class="pair">
             {isElection ? (
               <CandidateList
@@ -352,6 +351,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             />
           )}
           {hasVote(item) && <AllowSecret state={state} />}
+          {kind === 'motion' && <RecommendationFields item={item} onChange={change} />}
         </div>
       </div>
     </Panel>

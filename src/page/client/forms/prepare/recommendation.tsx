@@ -15,29 +15,31 @@ export function RecommendationFields({ item, onChange }: FieldsProps): JSX.Eleme
   return (
     <details open={item.recommends !== undefined}>
       <summary>{t('item.recommends')}</summary>
-      <Pills
-        label={t('item.recommends')}
-        isLabelHidden
-        value={recommends}
-        options={recommendations.map((one) => [one, t('recommends', { recommends: one })])}
-        onChange={(chosen) => onChange({ recommends: chosen })}
-      />
-      {recommends !== '' && (
-        <>
-          <TextField
-            label={t('item.recommendedBy')}
-            value={recommendedBy}
-            onChange={(by) => onChange({ recommendedBy: by })}
-          />
-          <TextField
-            label={t('item.recommendedFor')}
-            value={recommendedFor}
-            limit={maxWords}
-            rows={2}
-            onChange={(why) => onChange({ recommendedFor: why })}
-          />
-        </>
-      )}
+      <div class="prepare-body">
+        <Pills
+          label={t('item.recommends')}
+          isLabelHidden
+          value={recommends}
+          options={recommendations.map((one) => [one, t('recommends', { recommends: one })])}
+          onChange={(chosen) => onChange({ recommends: chosen })}
+        />
+        {recommends !== '' && (
+          <>
+            <TextField
+              label={t('item.recommendedBy')}
+              value={recommendedBy}
+              onChange={(by) => onChange({ recommendedBy: by })}
+            />
+            <TextField
+              label={t('item.recommendedFor')}
+              value={recommendedFor}
+              limit={maxWords}
+              rows={2}
+              onChange={(why) => onChange({ recommendedFor: why })}
+            />
+          </>
+        )}
+      </div>
     </details>
   )
 }

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { casesOf } from '../../../../test/support/long-form.ts'
+import { hold, motion, open, rules } from '../../../../test/support/meeting-rows.ts'
+import { programme } from '../../../../test/support/programme.ts'
+import { PureMeeting } from '../../../../test/support/pure-meeting.ts'
+import { Random, seed } from '../../../../test/support/random.ts'
+import { againstPresent, isOvertaken, presentText } from './standing/clashes.ts'
+
+const asMoved = programme(4)
+const figuresIn = (text: string): string[] => text.match(/\d{4}/g) ?? []
+
+/** Each amendment gives one paragraph another figure, so those of one paragraph compete. The chair does what the desk offers. */
+function play(random: Random, seen: Set<string>): void {
+  const meeting = new PureMeeting([1, 2, 3].map((id) => [id, `Member ${id}`, false, '1']))
+  function give(...steps): void {
+    for (const step of steps.flat())
+      if (typeof step === 'function') step(meeting)
+      else
+        assert.equal(meeting.ask(step.as ?? 1, { ...step, as: undefined }), 'done', JSON.stringify(step.type))
+  }
+  const itemOf = (id: number) => meeting.view.assembly.parts.agenda.find((one) => one.id === id)
+  const present = () => presentText(meeting.view.assembly.parts.agenda, itemOf(1))
+  const confirm = () => itemOf(1).amended && give({ type: 'item', item: 1, text: present() })
+  give(() => meeting.come(1), rules({}), motion('Programme', { text: asMoved }), open)
+
+  const amendments = Array.from({ length: 6 }, (_, n) => {
+    const [paragraph, figure] = [random.below(4), `${2000 + n}`]
+    const text = asMoved.replace(`${1001 + paragraph}`, figure)
+    give({ type: 'amend', item: 1, text, original: asMoved })
+    return { id: n + 2, paragraph, figure, text }
+  })
+  const carried: typeof amendments = []
+  const isOpen = ({ id }): boolean => !itemOf(id).voted && itemOf(id).state !== 'withdrawn'
+
+  for (let step = 0; step < 30 && amendments.some(isOpen); step++) {
+    const last = carried.at(-1)
+    const one = random.pick(amendments.filter(isOpen))
+    const hasRival = carried.some(({ paragraph }) => paragraph === one.paragraph)
+    if (last && random.chance(0.2)) {
+      give({ type: 'annul', item: last.id, reason: 'Miscounted' })
+      carried.pop()
+      const isFree = carried.every(({ paragraph }) => paragraph !== last.paragraph)
+      for (const other of amendments.filter(
+        ({ id, paragraph }) => isFree && paragraph === last.paragraph && !itemOf(id).voted,
+      )) {
+        assert.deepEqual([itemOf(other.id).text, itemOf(other.id).state], [other.text, 'planned'])
+        seen.add('restored')
+      }
+    } else if (!isOvertaken(present(), itemOf(one.id))) {
+      const isCarried = random.chance(0.6)
+      give(hold({ item: one.id, purpose: 'amendment' }, isCarried ? 0 : 1))
+      if (isCarried) carried.push(one)
+      if (isCarried && hasRival) seen.add('carried after its rival')
+    } else if (random.chance(0.3)) {
+      assert.ok(hasRival || itemOf(one.id).asMoved)
+      give({ type: 'fall', item: one.id })
+    } else
+      give({
+        type: 'reword',
+        item: one.id,
+        original: present(),
+        text: againstPresent(present(), itemOf(one.id)),
+      })
+    confirm()
+    if (random.chance(0.1)) meeting.reload()
+
+    const expected = figuresIn(asMoved).map(
+      (figure, n) => carried.findLast(({ paragraph }) => paragraph === n)?.figure ?? figure,
+    )
+    assert.deepEqual(figuresIn(itemOf(1).text), expected)
+    // What any ballot would show changes its own figure, and nothing else.
+    for (const { id, paragraph, figure } of amendments.filter(isOpen))
+      assert.deepEqual(figuresIn(againstPresent(present(), itemOf(id))), expected.with(paragraph, figure))
+  }
+}
+
+test('whatever is carried, reworded, let fall or annulled, a motion has just the words that stand', () => {
+  const seen = new Set<string>()
+  for (let n = 0; n < casesOf(100); n++)
+    assert.doesNotThrow(() => play(new Random(seed * 10_000 + n), seen), `assembly ${n}`)
+  assert.deepEqual([...seen].sort(), ['carried after its rival', 'restored'])
+})

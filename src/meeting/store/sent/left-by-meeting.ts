@@ -12,7 +12,7 @@ import type { Agenda, Item } from '../../parts/agenda/types.ts'
 export type OpenedItem = Pick<Item, 'id' | 'kind' | 'title' | 'text' | 'draft' | 'candidates' | 'relation'> &
   Partial<Pick<Item, 'parent'>>
 
-/** `isWorkedIn`: only the chair could work its amendments in, so nobody can tell what its words should be. */
+/** `isWorkedIn`: only the chair could work its amendments in, or word it against a changed text, so nobody can tell what its words should be. */
 export type LeftItem = Item & { isWorkedIn?: boolean }
 
 /** A vote on a clause resolves nothing by itself, so that may be on less than a sentence. */
@@ -35,6 +35,7 @@ function amendedText(agenda: Agenda, announced: string, is: Item): string | null
 function leftOf(agenda: Agenda, was: OpenedItem, is: Item): LeftItem {
   const { title, parent = is.parent, relation } = was
   const placed = { ...is, title, parent, ...(relation && { relation }) }
+  if (is.asMoved && foldText(is.asMoved.text) === foldText(was.text)) return { ...placed, isWorkedIn: true }
   if (was.text === '' && carriedAmendments(agenda, is).length === 0) return placed
   const text = amendedText(agenda, was.text || wordsAsEntered(is), is)
   if (text === null) return { ...placed, isWorkedIn: true }

@@ -61,8 +61,17 @@ function termsOf({ preset, terms: own = {} }: ProgramPlan): LongTerms {
 }
 
 /** An election without `answers` takes nominations. */
-function questionOf({ text = '', ...draft }: ProgramPlan['questions'][number]): PlannedQuestion {
-  return { item: null, text, draft, ...(draft.kind === 'election' && !draft.answers && { nominees: [] }) }
+/** It names its item, so that it keeps that id if the plan is stored again. */
+function questionOf(
+  { text = '', ...draft }: ProgramPlan['questions'][number],
+  place: number,
+): PlannedQuestion {
+  return {
+    item: place + 1,
+    text,
+    draft,
+    ...(draft.kind === 'election' && !draft.answers && { nominees: [] }),
+  }
 }
 
 async function holdVote(tx: TransactionSql, meeting: number): Promise<Vote> {

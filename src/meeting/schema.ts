@@ -377,6 +377,10 @@ const migrations: Migrations = {
     add recommends text check (recommends in ('', 'accept', 'reject', 'refer')), add recommended_by text, add recommended_for text;
   -- The speaking time that the chair has set. 0 is no limit.
   alter table plenum.floor add seconds integer`,
+  171: `
+  -- After a substitution: the member who first had the place that this one has, or had last.
+  alter table plenum.roll add place_of bigint;
+  alter table plenum.roll_change add replaces bigint, add former_weight numeric(18, 6), add after_item integer, add after_poll integer`,
 }
 
 const site: ForeignTables = {

@@ -1,29 +1,25 @@
 import { rewind } from '../parts/agenda/agenda.ts'
 import type { Assembly } from '../model/assembly.ts'
 import type { GivenWeights } from '../parts/shares/protocol.ts'
-import { usesShares } from '../voting/needed.ts'
 import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { appointHolder } from './chair-proxies.ts'
+import { changeRoll, type RollChange } from './change-roll.ts'
 import type { Census, Tiebreak } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { censusLine } from '../voting/lines.ts'
 import { changeMandate } from '../voting/mandate.ts'
-import { newcomersTo } from '../voting/names.ts'
 import { afterTiebreak } from '../voting/lots.ts'
 import { parseRules, type Rules } from './rules.ts'
 import { type BaseStamps, erasesUnseen } from '../../hub/base-stamps.ts'
 import { refuse } from '../model/rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
-import { questionOf } from '../model/poll.ts'
-import { isOrganiser } from '../../secretariat/organiser-id.ts'
 import { chairBehind } from '../parts/office/presiding.ts'
 import type { Presiding } from '../parts/office/data.ts'
 
 type Checked<Fields> = Fields | Rejection
-type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
 
 /** The commands specific to assemblies. As elsewhere, a chair's command carries its own validation error. */
 export type AssemblyCommand =
@@ -137,40 +133,6 @@ function setWeights(
     lines: [],
     assembly: { weights: { given: given.weights, by: by.id }, readRoll: 'forecast' },
   })
-}
-
-/**
- * Adds somebody to the roll, or strikes them off it. A member whose name is unknown here was never in the
- * meeting, and is no newcomer.
- */
-function changeRoll(
-  { attendees, departed, poll }: Meeting,
-  assembly: Assembly,
-  by: Attendee,
-  asked: Checked<RollChange>,
-): Change | Rejection {
-  const { roll, isFixed, rules } = assembly
-  if (isRejection(asked)) return asked
-  if (!roll || !isFixed) return refuse('rollNotFixed')
-  // A question fixes the number of entitled members.
-  if (questionOf(poll)) return refuse('rollDuringVote')
-  const { member, entitled, reason, weight } = asked
-  const enrolled = roll.get(member)
-  const known =
-    enrolled ?? attendees.get(member) ?? departed.get(member) ?? new Map(newcomersTo(assembly)).get(member)
-  const name = known?.name
-  if (name === undefined || isOrganiser(member) || (!enrolled && !entitled)) return noMember
-  if (enrolled && weight !== undefined) return refuse('weightsFixed')
-  if (!enrolled && weight === undefined && usesShares(rules)) return refuse('weightMissing')
-  // Nothing changes.
-  if (enrolled && enrolled.struck === !entitled) return changeOf({ lines: [] })
-  const line = systemLine(entitled ? 'enrolled' : 'struck', { by: by.name, name, reason })
-  const weighed = weight !== undefined && { weight }
-  const lines = [line, ...(weighed ? [systemLine('weighed', { name, shares: weighed.weight })] : [])]
-  return changeOf(
-    { lines, assembly: { roll: { member, name, entitled, reason, by: by.id, ...weighed } } },
-    { type: 'rollChanged', member, name, entitled, ...weighed },
-  )
 }
 
 /** Before the opening, this only rereads the roll, because the site's data may have changed. */

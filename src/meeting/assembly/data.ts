@@ -54,7 +54,7 @@ export type Census = {
   /** In a question: how many of its `barred` are not on the roll, but hold proxies. Absent if none. */
   barredGuests?: number
   /** In a question on which only one class of members votes. All numbers are then of that class. A running `poll` leaves out `members`. */
-  class?: { name: string; members?: MemberId[] }
+  class?: { name: string; members?: MemberId[]; places?: MemberId[] }
   /** In a question: the member in the chair, if they have only a casting vote. They count for the quorum, and may cast proxies. */
   presiding?: { member: MemberId; name: string }
   /** Set if the rules count shares, or the question's majority does. `needed` is always a number of members. */

@@ -32,9 +32,16 @@ export const fields = {
     v.object({
       user: idField(missing('user')),
       entitled: v.boolean(missing('entitled')),
-      reason: v.pipe(note(fault('noReason')), v.nonEmpty(fault('noReason'))),
+      reason: v.optional(note(fault('noReason')), ''),
       weight: v.exactOptional(WeightField),
+      replaces: v.exactOptional(idField(invalid('replaces'))),
+      confirmed: v.exactOptional(v.boolean(invalid('confirmed'))),
     }),
+    v.check(({ reason, replaces }) => reason !== '' || replaces !== undefined, fault('noReason')),
+    v.check(
+      ({ entitled, weight, replaces }) => replaces === undefined || (entitled && weight === undefined),
+      invalid('replaces'),
+    ),
     v.transform(({ user, ...change }) => ({ member: user, ...change })),
   ),
   delegate: v.object({ holder }),

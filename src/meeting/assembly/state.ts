@@ -193,14 +193,16 @@ function applyToBallot({ poll, awaited }: Meeting, fact: BallotFact, now: Millis
 function changeRoll(
   meeting: Meeting,
   assembly: Assembly,
-  { member, name, entitled, weight }: Extract<AssemblyFact, { type: 'rollChanged' }>,
+  { member, name, entitled, weight, place }: Extract<AssemblyFact, { type: 'rollChanged' }>,
   now: Millis,
 ): void {
   const { roll, standings } = assembly
   if (!roll) return
   standings.entitled += Number(entitled) - Number(isEntitled(roll, member))
   if (roll.get(member)?.isVoteless) standings.voteless -= Number(entitled) - Number(isEntitled(roll, member))
-  roll.set(member, { ...roll.get(member), ...enrolled(name, !entitled, weight) })
+  const known = { ...roll.get(member), ...(place !== undefined && { place }) }
+  if (weight !== undefined) delete known.weight
+  roll.set(member, { ...known, ...enrolled(name, !entitled, weight) })
   countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }
 

@@ -6,13 +6,14 @@ import type { Happening, Represented } from '../incidents/kinds.ts'
 import type { Change } from '../model/change.ts'
 import type { MemberId } from '../model/member.ts'
 import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../model/view.ts'
-import type { Write } from '../model/writes.ts'
+import type { RollWrite, Write } from '../model/writes.ts'
 import { paperName } from '../parts/agenda/candidates.ts'
 import { itemOf } from '../parts/agenda/items.ts'
 import type { Item } from '../parts/agenda/types.ts'
 import { nameIn } from '../voting/names.ts'
 import { isVoteless } from '../voting/roll.ts'
 import { proxiesOf } from '../voting/sleepers.ts'
+import { stakesOfDelegate } from '../voting/substitution.ts'
 import { weightOf } from '../voting/weights.ts'
 import { changedHallVotes, countActs } from './count-acts.ts'
 
@@ -43,13 +44,13 @@ const removals: Finder = (meeting, { depart = [], ban }, by) =>
     return [{ type: 'removed', ...memberIn(meeting, member), by, isFinal: ban?.member === member, ...held }]
   })
 
-/** A proxy against the rules has its own incident. One that comes back with an undone check-in is as it was. */
+/** A proxy against the rules has its own incident, as has a substitution. One that comes back with an undone check-in is as it was. */
 const proxies: Finder = (meeting, { assembly: write, parts }, by) =>
   (write?.mandates ?? []).flatMap(({ principal, holder, exception, source, by: author }): Happening[] => {
     const { mandates, resting } = meeting.assembly
     const before = mandates.get(principal) ?? resting.get(principal)
     const isByOfficer = source === 'chair' && author !== 0
-    if (!isByOfficer || exception || parts?.hall) return []
+    if (!isByOfficer || exception || parts?.hall || write?.roll) return []
     return [
       {
         type: 'proxyRecorded',
@@ -63,9 +64,39 @@ const proxies: Finder = (meeting, { assembly: write, parts }, by) =>
     ]
   })
 
+function substitution(
+  meeting: InAssembly,
+  { member: substitute, name }: RollWrite,
+  delegate: MemberId,
+  by: string,
+): Happening {
+  const { roll } = meeting.assembly
+  const { isPresent, proxies: ended, answered } = stakesOfDelegate(meeting, meeting.assembly, delegate)
+  const own = ended.find(({ principal }) => principal === delegate)
+  const held = ended.filter((mandate) => mandate !== own)
+  // A substitute has a place only until its delegate is back.
+  const isHandedBack = roll?.get(delegate)?.place === substitute
+  return {
+    type: 'substituted',
+    ...memberIn(meeting, delegate),
+    by,
+    substitute,
+    substituteName: name,
+    isContested: !isHandedBack && (isPresent || own !== undefined),
+    members: [delegate, ...held.map(({ principal }) => principal), ...(own ? [own.holder] : [])],
+    ...(held.length > 0 && { represented: held.map(({ principalName }) => principalName) }),
+    ...(own && { holder: own.holderName }),
+    ...(answered.length > 0 && {
+      answered: answered.map(({ title }) => title),
+      items: answered.map(({ id }) => id),
+    }),
+  }
+}
+
 const rights: Finder = (meeting, { assembly: write }, by) => {
   if (!write?.roll) return []
-  const { member, name, entitled: isEntitled, reason } = write.roll
+  const { member, name, entitled: isEntitled, reason, replaces } = write.roll
+  if (replaces !== undefined) return [substitution(meeting, write.roll, replaces, by)]
   const losesProxies = !isEntitled && !meeting.assembly.rules.mandates.guests
   return [
     {

@@ -211,6 +211,20 @@ export const incidentKinds = {
     Member & By & { holder: string; how: 'entered' | 'moved' | 'ended'; isBeforeOpening?: true }
   >(byOfficer),
   rightChanged: kind<Member & Reasoned & Represented & { isEntitled: boolean }>(byOfficer),
+  // `member` is the delegate, and `members` also has the other parties to the proxies that end. `answered` are the
+  // titles of the `items` on which the delegate has voted in advance. `isContested`: they were present, or had a proxy.
+  substituted: kind<
+    Member &
+      By &
+      Represented & {
+        substitute: number
+        substituteName: string
+        isContested: boolean
+        holder?: string
+        answered?: string[]
+        items?: number[]
+      }
+  >(byOfficer),
   weightChanged: kind<Member & By & { before: string; after: string }>(byOfficer),
   // `member` is null for a name that was only typed. `declined` is the answer of somebody who was elected.
   candidacyEnded: kind<

@@ -41,6 +41,7 @@ function postOf({ type }: Happening, id: number, audience: Audience): Post {
 /** The member whom an incident strikes off, unless they keep another entry. */
 function struckBy(incident: Happening): number | null {
   if (incident.type === 'struck') return incident.hasOtherEntry ? null : incident.member
+  if (incident.type === 'substituted') return incident.member
   return incident.type === 'rightChanged' && !incident.isEntitled ? incident.member : null
 }
 

@@ -27,7 +27,7 @@ function valuesOf(incident: Happening, { t, time, end, day, isForOutsiders }: In
     else if (name === 'since')
       values[name] = t('changed.since', { since: 'isSinceLinks' in incident ? 'links' : String(value) })
     else if (name === 'receivedOn') values[name] = day(String(value))
-    else if (name === 'titles')
+    else if (name === 'titles' || name === 'answered')
       values[name] = t.list((value as string[]).map((title) => t('advanceLapsed.title', { title })))
     else if (Array.isArray(value))
       values[name] = name === 'members' ? value.length : t.list(value.map(String))
@@ -55,7 +55,13 @@ export const incidentText = (incident: Happening, wording: IncidentWording): str
       field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',
     )
     .join('') +
-  ('represented' in incident ? ` ${wording.t('removed.represented', valuesOf(incident, wording))}` : '') +
+  ('represented' in incident
+    ? ` ${wording.t(`${incident.type === 'substituted' ? 'substituted' : 'removed'}.represented`, valuesOf(incident, wording))}`
+    : '') +
+  (['holder', 'answered'] as const)
+    .filter((field) => incident.type === 'substituted' && field in incident)
+    .map((field) => ` ${wording.t(`substituted.${field}`, valuesOf(incident, wording))}`)
+    .join('') +
   ('hasOtherEntry' in incident ? ` ${wording.t('struck.otherEntry')}` : '') +
   ('witness' in incident ? ` ${wording.t('postCounted.witness', { witness: incident.witness })}` : '') +
   ('isEncrypted' in incident ? ` ${wording.t('postCounted.encrypted', valuesOf(incident, wording))}` : '') +

@@ -41,6 +41,18 @@ export type Attendee = {
   stays: Stay[]
 }
 
+type RollChange = {
+  id?: number
+  name: string
+  isEntitled: boolean
+  reason: string
+  at?: Moment | null
+  /** Set for a substitute: whose place they took, during or after which item, and after which poll. */
+  replaces?: { id: number; name: string; afterItem?: number; afterPoll?: number }
+}
+
+export type Substitution = RollChange & Required<Pick<RollChange, 'replaces'>>
+
 export type GivenMandate = {
   principal: string
   holder: string
@@ -388,7 +400,7 @@ export type MinutesFacts = {
   entitled: number
   /** The attendance when the meeting was opened. */
   opening: Census | null
-  rollChanges: { id?: number; name: string; isEntitled: boolean; reason: string; at?: Moment | null }[]
+  rollChanges: RollChange[]
   attendance: Attendee[]
   mandates: GivenMandate[]
   items: MinutesItem[]

@@ -10,8 +10,9 @@ import type { Elector } from './question.ts'
 /**
  * Somebody on the roll; once struck off they may no longer vote. `weight` is in millionths, and absent for one share.
  * A member who came onto it without a vote begins as struck, and keeps `isVoteless` if a chair gives them one.
+ * After a substitution, `place` is the member who first had the place that they have, or had last.
  */
-export type Enrolled = { name: string; struck: boolean; weight?: bigint; isVoteless?: true }
+export type Enrolled = { name: string; struck: boolean; weight?: bigint; isVoteless?: true; place?: MemberId }
 
 /** The voting roll of a meeting, by member. */
 export type Roll = Map<MemberId, Enrolled>

@@ -78,10 +78,21 @@ export type AssemblyFact =
   | { type: 'rulesSet'; rules: Rules }
   /** If `people` is null, the roll must be read again. */
   | { type: 'unopened' }
-  | { type: 'rollRead'; people: [MemberId, string, boolean, string?, true?][] | null; isFixed: boolean }
+  | {
+      type: 'rollRead'
+      people: [MemberId, string, boolean, string?, boolean?, MemberId?][] | null
+      isFixed: boolean
+    }
   | { type: 'advanceRead'; advance: StoredAdvance }
   | { type: 'adminsRead'; admins: readonly MemberId[] }
-  | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean; weight?: string }
+  | {
+      type: 'rollChanged'
+      member: MemberId
+      name: string
+      entitled: boolean
+      weight?: string
+      place?: MemberId
+    }
   /** `ended` holds the mandates that ended or went to another holder. */
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }
   /** The quorum state that the record now shows. */

@@ -180,6 +180,7 @@ export const lineCodes = {
   roll: poll('Members on the roll: {entitled:n}'),
   enrolled: notice('The roll was changed by {by}: {name} may vote ({reason})'),
   struck: notice('The roll was changed by {by}: {name} may not vote any more ({reason})'),
+  substituted: notice('{by} gave the place of {delegate} to {name}'),
   census: poll(`${attendance}; ${quorum}`),
   censusWaived: poll(`${attendance}; {waiver:phrase}`),
   presentCensus: poll(`${presentAlone}; ${quorum}`),

@@ -158,7 +158,17 @@ export const refusalCodes = {
     '{fault}',
     "the site's tables give no roll; the text is the database's, for the chair to pass on to the operator",
   ),
-  noReason: forPeople('A reason is needed', '`roll` without a `reason`'),
+  noReason: forPeople('A reason is needed', '`roll` with neither a `reason` nor `replaces`'),
+  placeTaken: forPeople(
+    '{occupant} has the place of {name}: hand it back by a substitution',
+    '`roll` without `replaces`, for one of two members who have had the same place',
+  ),
+  delegateHasNoVote: forPeople('{name} has no vote to hand over', '`roll` with `replaces`'),
+  substituteHasVote: forPeople('{name} has a vote already', '`roll` with `replaces`'),
+  substitutionAffects: forPeople(
+    'Confirm what ends with this substitution. Still present: {present}; proxies: {proxies}; votes in advance: {titles}',
+    '`roll` with `replaces` and without `confirmed`, if the delegate is present or anything ends. A value that has nothing to name is `none`',
+  ),
   rollDuringVote: forPeople(
     'The roll cannot be changed during a question',
     '`roll`; the number of eligible voters is fixed when the question is put',
@@ -676,6 +686,8 @@ export const invalidFields: Readonly<Record<string, string>> = {
   wasMistake: '`checkin`',
   hallTotals: '`newpoll`',
   advanceKnown: '`newpoll`',
+  replaces: '`roll`: it is no id, or comes with `weight` or with `entitled` set to false',
+  confirmed: '`roll`',
   isWorded: '`newpoll`',
   gone: '`gone`, `newpoll`, `endpoll`, `openurn`: a list of ids',
   isMajorityChosen: '`newpoll`',

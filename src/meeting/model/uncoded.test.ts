@@ -235,6 +235,7 @@ const ofAssembly = [
   'Eve has the floor',
   'Proxies that rest, as the rules do not let this chair hold them: Ada (for Bob)',
   'Ada recorded a proxy of Bob for Eve against the rules: the meeting agreed',
+  'Ada gave the place of Bob to Eve',
   'Ada listed a guest as present: Ida',
   'Ada took a guest off the list of those present: Ida',
   ...['proposed', 'seconded'].map((act) => `Ada recorded that Eve ${act} Bob on item 3`),

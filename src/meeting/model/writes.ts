@@ -47,6 +47,18 @@ export type MandateWrite = {
   by: MemberId
 }
 
+/** A substitute `replaces` a member, who is struck off, and gets their `place` and `weight`. */
+export type RollWrite = {
+  member: MemberId
+  name: string
+  entitled: boolean
+  reason: string
+  by: MemberId
+  weight?: string
+  replaces?: MemberId
+  place?: MemberId
+}
+
 /** The assembly changes to store. */
 export type AssemblyWrite = {
   /** New rules; the roll is read along with them. */
@@ -59,7 +71,7 @@ export type AssemblyWrite = {
   quorate?: boolean
   /** The attendance when the meeting was opened. */
   opening?: Census
-  roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId; weight?: string }
+  roll?: RollWrite
   weights?: { given: readonly { user: MemberId; weight: string }[]; by: MemberId }
   mandates?: MandateWrite[]
   /** The mandates whose changes by the operator are now in the record. */

@@ -17,6 +17,7 @@ import type { Elector, PackedQuestion, Put } from '../model/question.ts'
 import type { AssemblyWrite, MandateWrite } from '../model/writes.ts'
 import { storedAdvance } from './advance.ts'
 import { forgetOpening } from './opening.ts'
+import { storeRollChange } from './roll-change.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { Manner } from '../parts/hall/data.ts'
@@ -64,21 +65,7 @@ export async function writeAssembly(
     await tx`
       update plenum.assembly set opening = ${json(opening)}::text::jsonb
       where meeting_id = ${meeting} and opening is null`
-  if (roll) {
-    const { member, name, entitled, reason, by, weight = '1' } = roll
-    await requireOne(
-      tx,
-      'plenum.roll',
-      await tx`
-        insert into plenum.roll (meeting_id, member_id, name, struck, reason, changed_by, weight)
-        values (${meeting}, ${member}, ${name}, ${!entitled}, ${reason}, ${by}, ${weight}::text::numeric)
-        on conflict (meeting_id, member_id) do update set struck = excluded.struck, reason = excluded.reason,
-          changed_by = excluded.changed_by`,
-    )
-    await tx`
-      insert into plenum.roll_change (meeting_id, member_id, entitled, reason)
-      values (${meeting}, ${member}, ${entitled}, ${reason})`
-  }
+  if (roll) await storeRollChange(tx, meeting, roll)
   for (const mandate of mandates) await storeMandate(tx, meeting, mandate)
   if (said.length > 0)
     await tx`
@@ -309,7 +296,9 @@ export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
     'deletedItem', y.deleted_item,
     'wasFinished', m.state > 1 or y.closing is not null or exists (select from plenum.minutes where meeting_id = m.id),
     'roll', case when y.roll_fixed_at is not null then coalesce((
-      select json_agg(case when r.is_voteless then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, true)
+      select json_agg(case
+        when r.place_of is not null then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, r.is_voteless, r.place_of)
+        when r.is_voteless then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, true)
         when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)
         else json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text) end order by r.member_id)
       from plenum.roll r where r.meeting_id = m.id), '[]') end,

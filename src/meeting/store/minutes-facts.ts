@@ -22,7 +22,7 @@ import { findUnannounced } from './sent/marks.ts'
 import { type Announced, readAnnounced } from './sent/opened-agenda.ts'
 import { findStandings } from '../minutes/standings.ts'
 import { presentIn } from '../minutes/presence.ts'
-import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
+import { type RollHistory, type RollMark, rollMarks, weightsAfter } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
 import { readLinkLog } from './link-log.ts'
 import { chairsOfVote, incidentsOf, readLongFacts } from './long-facts.ts'
@@ -101,7 +101,10 @@ async function readPeople(
           order by i.position)
         from plenum.item i where i.meeting_id = y.meeting_id and not i.proposed), '[]') items,
       coalesce((select json_agg(json_build_object('id', c.member_id, 'name', ${nameOf(sql, sql`c.member_id`)},
-          'isEntitled', c.entitled, 'reason', c.reason, 'at', ${moment(sql, 'c.changed_at')}) order by c.id)
+          'isEntitled', c.entitled, 'reason', c.reason, 'at', ${moment(sql, 'c.changed_at')})::jsonb
+          || case when c.replaces is null then '{}' else jsonb_strip_nulls(jsonb_build_object('replaces', jsonb_build_object(
+            'id', c.replaces, 'name', ${nameOf(sql, sql`c.replaces`)}, 'afterItem', c.after_item, 'afterPoll', c.after_poll))) end
+          order by c.id)
         from plenum.roll_change c where c.meeting_id = y.meeting_id), '[]') "rollChanges",
       coalesce((select json_agg(json_build_object('id', a.id, 'name', a.name, 'isEntitled', exists (
             select from plenum.roll r where r.meeting_id = y.meeting_id and r.member_id = a.id and not r.struck),
@@ -258,8 +261,8 @@ export type Basis = Pick<MinutesFacts, 'rules' | 'opening'> & {
   meeting: { id: number }
   roll: RollMark
   rollAfter: (change: number) => RollMark
-  /** Adds to somebody on the roll their weight. */
-  weighed: <One extends { id: number }>(one: One) => One & { weight?: string }
+  /** Adds to those on the roll their weights: as after a change, or else as they are. */
+  weighed: <One extends { id: number }>(people: One[], change?: number) => (One & { weight?: string })[]
 }
 
 /** Returns null if the meeting has no rules. */
@@ -269,21 +272,24 @@ export async function readBasis(sql: ISql, meeting: number): Promise<Basis | nul
       coalesce((select json_agg(json_build_object('id', member_id, 'name', name, 'struck', struck,
           'weight', trim_scale(weight)::text) order by member_id)
         from plenum.roll where meeting_id = y.meeting_id), '[]') members,
-      coalesce((select json_agg(json_build_object('change', id, 'id', member_id, 'isEntitled', entitled) order by id)
+      coalesce((select json_agg(json_build_object('change', id, 'id', member_id, 'isEntitled', entitled,
+          'formerWeight', trim_scale(former_weight)::text) order by id)
         from plenum.roll_change where meeting_id = y.meeting_id), '[]') changes
     from plenum.assembly y where y.meeting_id = ${meeting}`
   if (!row) return null
   const rollAfter = rollMarks(row)
-  const weights = new Map(row.members.map(({ id, weight }) => [id, weight]))
   return {
     meeting: { id: meeting },
     rules: bare(row.rules),
     opening: row.opening,
     roll: rollAfter(0),
     rollAfter,
-    weighed(one) {
-      const weight = weights.get(one.id)
-      return weight === undefined ? one : { ...one, weight }
+    weighed(people, change = Infinity) {
+      const weights = weightsAfter(row, change)
+      return people.map((one) => {
+        const weight = weights.get(one.id)
+        return weight === undefined ? one : { ...one, weight }
+      })
     },
   }
 }
@@ -375,7 +381,7 @@ async function completePoll(
       decision: { ...decision, repeats, barred },
       ...(totals
         ? { totals }
-        : { electors: needsWeights(decision) ? electors.map(basis.weighed) : electors }),
+        : { electors: needsWeights(decision) ? basis.weighed(electors, standing?.change) : electors }),
     }),
     ...(standing && {
       standing: {
@@ -457,7 +463,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   ])
     for (const one of all) named.add(one.id)
   const namesakes = (await read(() => readNamesakes(sql, id))).filter((one) => named.has(one.id))
-  if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
+  if (usesShares(rules)) people.attendance = basis.weighed(people.attendance)
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   const facts: MinutesFacts = {
@@ -477,7 +483,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readOrderTaken(sql, id, people.items))),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {
-      advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,
+      advanceVoters: usesShares(rules) ? basis.weighed(advanceVoters, 0) : advanceVoters,
     }),
     ...(await read(() => readCircumstances(sql, id))),
     ...(await read(() => readTimedNotes(sql, id))),

@@ -1,10 +1,11 @@
 // Who has a vote in a question where not all on the roll do: one class of members, or all but the chair.
 
 import type { Census, Rules } from '../assembly/data.ts'
-import type { Assembly, Roll } from '../model/assembly.ts'
+import type { Assembly, Enrolled, Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import { censusOf } from './census.ts'
 import { usesShares } from './needed.ts'
+import { placeOf } from './roll.ts'
 import { sharesIn } from './weights.ts'
 
 /** The rules for a class of this size. It needs the meeting's quorum among its own members, at the vote. */
@@ -17,9 +18,22 @@ export const rulesOfClass = ({ quorum, quorumBase: _base, ...rules }: Rules, siz
   },
 })
 
-export function rollOfClass(roll: Roll, members: readonly MemberId[]): Roll {
-  const chosen = new Set(members)
-  return new Map(Array.from(roll).filter(([member, { struck }]) => chosen.has(member) && !struck))
+/**
+ * A class lists places, so a substitute votes in the delegate's classes. A substitute's own groups count for nothing, but
+ * whoever picks them by name means them.
+ */
+export function rollOfClass(roll: Roll, only: { members: readonly MemberId[]; group?: number }): Roll {
+  const chosen = new Set(only.members)
+  const isIn = ([member, { place = member, isVoteless }]: [MemberId, Enrolled]): boolean =>
+    chosen.has(place) || (only.group === undefined && isVoteless === true && chosen.has(member))
+  return new Map(Array.from(roll).filter((entry) => !entry[1].struck && isIn(entry)))
+}
+
+/** A class as its census has it. `places` is there if a substitute has one of them. */
+export function censusOfClass(name: string, roll: Roll): Required<Census>['class'] {
+  const members = Array.from(roll.keys())
+  const places = members.map((member) => placeOf(roll, member))
+  return { name, members, ...(places.some((place, n) => place !== members[n]) && { places }) }
 }
 
 export type Counted = Assembly & { roll: Roll; census: Census }

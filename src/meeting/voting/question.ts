@@ -9,7 +9,7 @@ import type { Question } from '../model/poll.ts'
 import type { Elector, QuestionDraft } from '../model/question.ts'
 import { refuse } from '../model/rejections.ts'
 import { isUncounted } from './declaration.ts'
-import { isLeftOut, rollOfClass } from './franchise.ts'
+import { censusOfClass, isLeftOut, rollOfClass } from './franchise.ts'
 import { castIn } from './ledger.ts'
 import { namedIn, votersLines } from './lines.ts'
 import { countsShares, majorityFor } from './needed.ts'
@@ -49,7 +49,7 @@ export type Held = Readonly<{ terms: QuestionTerms; electors: Elector[]; lines: 
 export const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
 
 function basisOf({ rules, roll: all, draft: given, chair, holders, isFixed }: Asking): Basis | Rejection {
-  const roll = given.class ? rollOfClass(all, given.class.members) : all
+  const roll = given.class ? rollOfClass(all, given.class) : all
   const draft = isFixed ? given : withMeasure(given, roll, rules)
   if (isRejection(draft)) return draft
   const majority = majorityFor(rules, draft)
@@ -66,7 +66,7 @@ function basisOf({ rules, roll: all, draft: given, chair, holders, isFixed }: As
   const { kind, roles, bloc } = draft
   return {
     terms: { kind, roles, majority, barred, ...(election && { election }), ...(bloc && { bloc }) },
-    franchise: { ...(draft.class && { class: { name: draft.class.name, members } }), ...presiding },
+    franchise: { ...(draft.class && { class: censusOfClass(draft.class.name, roll) }), ...presiding },
     roll,
     entitled: members.filter((member) => !isLeftOut({ barred, census: presiding }, member)),
     leftOut: presides ? [...barred, chair] : barred,

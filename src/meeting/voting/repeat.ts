@@ -1,6 +1,6 @@
 // Pages import this file, so it must import nothing server-only.
 
-import type { Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
+import type { Census, Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
 import { millionths } from '../../counting/shares.ts'
 import { runOffIn } from './seats.ts'
 import type { Terms } from '../assembly/terms.ts'
@@ -20,6 +20,16 @@ type Ended = QuestionTerms &
     present?: unknown
   }
 
+/** The class of a census, as a question names it: by its places, whoever has them by then. */
+export const termsOfClass = ({
+  name,
+  members = [],
+  places = members,
+}: Required<Census>['class']): Required<Terms>['class'] => ({
+  name,
+  members: places,
+})
+
 /**
  * The terms on which a question was put: its result, less what came of it. The majority is spelled out, so that no
  * default can replace it. `minutes` serves for a result that does not say for how long it was put.
@@ -37,7 +47,7 @@ export function termsPut(result: Ended, minutes: number): Terms {
   const { tally: _tally, ending: _ending, present: _present, item = null, signers, declared, ...terms } = rest
   // What was declared is put again in order to count it.
   if (declared) delete terms.manner
-  const only = census.class && { class: { members: [], ...census.class } }
+  const only = census.class && { class: termsOfClass(census.class) }
   return { minutes, ...terms, ...(declared && { minutes }), item, ...(signers && { signers: true }), ...only }
 }
 

@@ -3,13 +3,14 @@ import { type Decimal, inShares, millionths, oneShare } from '../../counting/sha
 import type { MemberId } from '../model/member.ts'
 import { nameSearch, plain } from '../../edge/text/search-text.ts'
 
-/** A `Roll` as plain data: member, name, whether they are struck off, their weight, by default 1, and `isVoteless`. */
+/** A `Roll` as plain data: member, name, whether they are struck off, their weight, by default 1, `isVoteless` and `place`. */
 export type PackedRoll = [
   member: MemberId,
   name: string,
   struck: boolean,
   weight?: Decimal,
-  isVoteless?: true,
+  isVoteless?: boolean,
+  place?: MemberId,
 ][]
 
 export const enrolled = (name: string, struck: boolean, weight: Decimal = '1'): Enrolled => ({
@@ -19,20 +20,33 @@ export const enrolled = (name: string, struck: boolean, weight: Decimal = '1'): 
 
 export const rollOf = (people: PackedRoll): Roll =>
   new Map(
-    people.map(([member, name, struck, weight, isVoteless]) => [
+    people.map(([member, name, struck, weight, isVoteless, place]) => [
       member,
-      { ...enrolled(name, struck, weight), ...(isVoteless && { isVoteless }) },
+      {
+        ...enrolled(name, struck, weight),
+        ...(isVoteless && { isVoteless }),
+        ...(place !== undefined && { place }),
+      },
     ]),
   )
 
 export const packRoll = (roll: Roll): PackedRoll =>
-  Array.from(roll, ([member, { name, struck, weight, isVoteless }]) =>
-    isVoteless
-      ? [member, name, struck, inShares(weight ?? oneShare), true]
-      : weight === undefined
-        ? [member, name, struck]
-        : [member, name, struck, inShares(weight)],
-  )
+  Array.from(roll, ([member, { name, struck, weight, isVoteless = false, place }]) => {
+    const shares = inShares(weight ?? oneShare)
+    if (place !== undefined) return [member, name, struck, shares, isVoteless, place]
+    if (isVoteless) return [member, name, struck, shares, true]
+    return weight === undefined ? [member, name, struck] : [member, name, struck, shares]
+  })
+
+/** A place is known by the member who first had it. At most one member has its vote. */
+export const placeOf = (roll: Roll, member: MemberId): MemberId => roll.get(member)?.place ?? member
+
+/** Whoever has the vote of this member's place. */
+export function occupantOf(roll: Roll, member: MemberId): Enrolled | undefined {
+  const place = placeOf(roll, member)
+  for (const [other, one] of roll) if (!one.struck && (one.place ?? other) === place) return one
+  return undefined
+}
 
 /** As much of a roll as says who has a vote. */
 export type Entitlements = ReadonlyMap<MemberId, Readonly<{ struck: boolean }>>

@@ -11,6 +11,7 @@ import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
 import { printEntries } from './print-entries.ts'
 import { recommendationText } from './recommendation.ts'
+import { substitutionText } from './substitutions.ts'
 import { noteBlock } from './timed-notes.ts'
 import { voteBlocks } from './vote.ts'
 import type { Vote } from './votes.ts'
@@ -66,6 +67,8 @@ export function agenda(
         return taskBlocks(entry.item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
+      case 'substitution':
+        return lines([substitutionText(entry.substitution, facts, wording)])
       case 'vote': {
         const { sentences, warnings } = warningReader(facts, wording).at(entry.vote)
         return [...voteBlocks(entry.vote, wording), ...lines(sentences), ...cautions(warnings)]

@@ -1,9 +1,10 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
 import { isLate } from '../../minutes/announced-words.ts'
-import type { MinutedNote, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import type { MinutedNote, MinutesFacts, MinutesItem, Substitution } from '../../minutes/facts.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isPutIn } from './joint.ts'
+import { substitutionsIn } from './substitutions.ts'
 import { notesAfter, notesOn } from './timed-notes.ts'
 import { byItem, type Vote } from './votes.ts'
 
@@ -15,6 +16,7 @@ export type Entry =
   | Readonly<{ type: 'opening' | 'report' | 'lastText' | 'fate' | 'task'; item: MinutesItem }>
   | Readonly<{ type: 'note'; item: MinutesItem | undefined; note: MinutedNote }>
   | Readonly<{ type: 'vote'; item: MinutesItem | undefined; vote: Vote }>
+  | Readonly<{ type: 'substitution'; item: undefined; substitution: Substitution }>
 
 /** The polls' ids serve as the clock: what happened between two polls has a fraction. */
 type Timed = Readonly<{ time: number; entries: Entry[]; isSubItem?: boolean }>
@@ -74,6 +76,17 @@ function brokenAt(times: readonly number[], subItem: Timed): Timed[] {
     { ...subItem, entries: entries.slice(0, at) },
     ...brokenAt(times, { ...subItem, time: later.vote.poll.id, entries: entries.slice(at) }),
   ]
+}
+
+/** A substitution follows what had happened by then, and comes before every later vote. */
+function withSubstitution(entries: Entry[], substitution: Substitution): Entry[] {
+  const { afterItem, afterPoll = 0 } = substitution.replaces
+  const next = entries.findIndex((entry) => entry.type === 'vote' && entry.vote.poll.id > afterPoll)
+  const last = (next === -1 ? entries : entries.slice(0, next)).findLastIndex(
+    ({ type, item }) =>
+      type === 'vote' || type === 'substitution' || (item !== undefined && item.id === afterItem),
+  )
+  return entries.toSpliced(last + 1, 0, { type: 'substitution', item: undefined, substitution })
 }
 
 export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
@@ -146,5 +159,6 @@ export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] 
   }
 
   const events = inOrder([...timedItems(inOrderTaken(mainItems(facts), facts)), ...timedVotes(undefined)])
-  return [...notesBetween(null), ...events.flatMap(({ entries }) => entries)]
+  const all = [...notesBetween(null), ...events.flatMap(({ entries }) => entries)]
+  return substitutionsIn(facts).reduce(withSubstitution, all)
 }

@@ -16,7 +16,8 @@ export function printEntries(entries: readonly Entry[], { blocksOf, back, headed
   return entries.flatMap((entry) => {
     const blocks = blocksOf(entry)
     const { type, item } = entry
-    const needsNoHeading = type === 'task' || (type === 'note' && (!item || item.isTask))
+    const needsNoHeading =
+      type === 'task' || type === 'substitution' || (type === 'note' && (!item || item.isTask))
     if (blocks.length === 0 || needsNoHeading) return blocks
     const above = item && (headedBy?.(item) ?? item)
     const isPlaced = above === current || (type === 'opening' && above === item)

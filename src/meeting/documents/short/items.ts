@@ -17,6 +17,7 @@ import { participationTexts } from '../minutes/long.ts'
 import { nominees } from '../minutes/nominees.ts'
 import { printEntries } from '../minutes/print-entries.ts'
 import { recommendationText } from '../minutes/recommendation.ts'
+import { substitutionText } from '../minutes/substitutions.ts'
 import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
@@ -204,6 +205,8 @@ export function itemBlocks(
         return taskBlocks(item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
+      case 'substitution':
+        return lines([substitutionText(entry.substitution, facts, wording)])
       case 'vote': {
         const isMarked = item !== undefined && lateAside(item, wording) !== ''
         return voteBlocks(entry.vote, wording, { ...terms, isMarked })

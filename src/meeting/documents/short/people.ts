@@ -9,6 +9,7 @@ import { printedItems } from '../minutes/entries.ts'
 import { guestsText, isGuestIn } from '../minutes/guests.ts'
 import { namingIn } from '../minutes/namesakes.ts'
 import { officersOf, roleLabel } from '../minutes/officers.ts'
+import { substitutionsIn } from '../minutes/substitutions.ts'
 import type { Vote } from '../minutes/votes.ts'
 import type { ShortWording } from './texts.ts'
 
@@ -128,11 +129,12 @@ export function peopleBlocks(wording: ShortWording): Block[] {
   // An office with a row of its own has all its holders there.
   const inRows = officers.filter(([, names]) => !names.every(isListed))
   const named = namingIn(facts)
+  const inSubstitutions = new Set(substitutionsIn(facts).flatMap(({ id, replaces }) => [id, replaces.id]))
   const entryOf = (one: Attendee): string => {
     const roles = officers.filter(([, names]) => names.includes(one.name) && names.every(isListed))
     const remarks = [
       ...roles.map(([role]) => short('as', { role })),
-      ...(one.isEntitled ? [] : [short('voteless')]),
+      ...(one.isEntitled || inSubstitutions.has(one.id) ? [] : [short('voteless')]),
       ...new Set(one.stays.flatMap(({ via }) => (via === null ? [] : short('via', { name: via })))),
       ...absences(one, wording),
     ]

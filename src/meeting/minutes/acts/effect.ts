@@ -157,7 +157,9 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
 
     const hasMissed = has('missedWhileGone') || has('holderMissedWhileGone')
     const isAbsent = facts.long ? unsent.some(has) && !has('paper') : !elector || hasMissed
-    const place = hasLostVote && !elector ? 'unlisted' : isAbsent ? 'absent' : 'counted'
+    // The vote of a displaced delegate is in the count, and their substitute has decided it.
+    const ifLost = has('displaced') ? 'counted' : 'unlisted'
+    const place = hasLostVote && !elector ? ifLost : isAbsent ? 'absent' : 'counted'
     const countsSinceOpening =
       facts.rules.quorum?.at === 'opening' && (attendee !== undefined || has('proxyEntered'))
     const weight = elector?.weight ?? facts.circumstances?.touched?.weights?.[member] ?? attendee?.weight

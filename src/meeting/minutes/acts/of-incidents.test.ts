@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
 import { like, testRows } from '../../../../test/support/rows.ts'
 import { actsOfIncident } from './of-incidents.ts'
 
@@ -172,3 +174,23 @@ testRows('an act has its officer and reason, but never the time of a ballot', ac
   ['ballotReplaced', [{ kind: 'replaced', count: 1 }]],
   ['seenLinkBallot', [{ kind: 'replaced', count: null }]],
 ])
+
+test('a substitution takes only what the delegate was using, and handing the place back ends that', () => {
+  const out = { type: 'substituted', at, member: 1, name: 'Bo', substitute: 2, substituteName: 'Flo' }
+  const back = { ...out, member: 2, name: 'Flo', substitute: 1, substituteName: 'Bo', isContested: false }
+  function actsAfter(fields: object): unknown[] {
+    const incidents = [{ ...out, isContested: false, ...fields }, back]
+    return incidents
+      .flatMap((one) => actsOfIncident(one, { items: [], polls: [], attendance: [], incidents }, {}))
+      .map(({ kind, member, items }) => [kind, member, items])
+  }
+  assert.deepEqual(actsAfter({}), [])
+  assert.deepEqual(actsAfter({ items: [4] }), [
+    ['displaced', 1, [4]],
+    ['given', 1, [4]],
+  ])
+  assert.deepEqual(actsAfter({ items: [4], isContested: true }), [
+    ['displaced', 1, undefined],
+    ['given', 1, undefined],
+  ])
+})

@@ -1,6 +1,6 @@
 // The acts of which an incident tells. Most incidents tell of none, and are only in the full version of the minutes.
 
-import type { Incident, IncidentType } from '../../incidents/kinds.ts'
+import type { Incident, IncidentType, Represented } from '../../incidents/kinds.ts'
 import { isSlip } from '../changed-words.ts'
 import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import { postalCountIn } from '../postal.ts'
@@ -13,7 +13,7 @@ type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
 /** What the store knows about an incident besides its fields. */
 export type IncidentSetting = IncidentIds & Pick<Act, 'afterPoll' | 'duringPoll' | 'isBeforeOpening'>
 
-type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'long' | 'attendance' | 'circumstances'>
+type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'long' | 'attendance' | 'circumstances' | 'incidents'>
 type Finder<Type extends IncidentType> = (
   incident: Of<Type>,
   facts: Meeting,
@@ -56,8 +56,26 @@ const taken = ({ member, name }: Member, facts: Meeting): Act[] => [
 ]
 
 /** Whoever is removed or struck off can no longer cast the proxies that they hold. `members` begins with the holder. */
-const representedIn = ({ members = [], represented = [] }: Of<'removed' | 'rightChanged'>): Act[] =>
-  members.slice(1).map((member, n) => ({ kind: 'holderGone', member, name: represented[n] ?? '' }))
+const representedIn = ({ members = [], represented = [] }: Represented): Act[] =>
+  represented.map((name, n) => ({ kind: 'holderGone', member: members[n + 1] ?? 0, name }))
+
+/** Empty if the delegate was away, and has lost nothing by it. */
+function displaced({ member, name, isContested, items }: Of<'substituted'>, facts: Meeting): Act[] {
+  const act: Act = { kind: 'displaced', member, name, ...rightOf(facts, member, false) }
+  if (isContested) return [act]
+  return items ? [{ ...act, items }] : []
+}
+
+/** Whoever comes in has got back what an officer last took from them, if anything. */
+function givenBack(incident: Of<'substituted'>, facts: Meeting): Act[] {
+  const { incidents = [] } = facts
+  const { substitute: member, substituteName: name } = incident
+  const last = incidents
+    .slice(0, incidents.indexOf(incident))
+    .findLast((one) => (one.type === 'substituted' || one.type === 'rightChanged') && one.member === member)
+  if (last?.type !== 'substituted') return last ? given({ member, name }, facts) : []
+  return displaced(last, facts).map((loss) => ({ ...loss, kind: 'given', ...rightOf(facts, member, true) }))
+}
 
 function relisted(
   { type, since, cause, members, names }: Of<'voteLost' | 'voteGained'>,
@@ -164,6 +182,11 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   },
   rightChanged: (incident, facts) =>
     incident.isEntitled ? given(incident, facts) : [...taken(incident, facts), ...representedIn(incident)],
+  substituted: (incident, facts) => [
+    ...displaced(incident, facts),
+    ...representedIn(incident),
+    ...givenBack(incident, facts),
+  ],
   removed(incident, { attendance }) {
     const isGuest = attendance.some(({ id, isEntitled }) => id === incident.member && !isEntitled)
     return [...(isGuest ? [] : ofMember('removed')(incident)), ...representedIn(incident)]

@@ -72,7 +72,9 @@ function couldMatter(facts: WeighedFacts, poll: MinutesPoll, effects: readonly E
 /** A vote that was given back, or whose ballot counts all the same, was not taken. */
 function takingsIn({ acts }: Effect): FoundAct[] {
   const hasLostVote = acts.findLast(({ after }) => after !== undefined)?.after === null
-  return acts.filter(({ kind }) => isOfClass(kind, 'byMargin') && (kind !== 'taken' || hasLostVote))
+  return acts.filter(
+    ({ kind }) => isOfClass(kind, 'byMargin') && ((kind !== 'taken' && kind !== 'displaced') || hasLostVote),
+  )
 }
 
 /** Whether it has kept somebody who came from demanding a count. One demand is enough. */

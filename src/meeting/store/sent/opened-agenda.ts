@@ -5,6 +5,7 @@ import { withoutDirections } from '../../../hub/text.ts'
 import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
 import type { Rules } from '../../assembly/rules.ts'
 import { recordIncident } from '../../incidents/store.ts'
+import type { Roll } from '../../model/assembly.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { Write } from '../../model/writes.ts'
 import { agenda as agendaPart } from '../../parts/agenda/agenda.ts'
@@ -12,6 +13,7 @@ import { wordsOfWhole } from '../../parts/agenda/standing/wording.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import type { Agenda } from '../../parts/agenda/types.ts'
 import { guess } from '../../voting/item-kinds.ts'
+import { rollOf } from '../../voting/roll.ts'
 import { leftByMeeting, type OpenedItem } from './left-by-meeting.ts'
 import { membersNamedBy, putDifferences, type Withdrawal } from './put-differences.ts'
 
@@ -56,12 +58,22 @@ export async function readAnnounced(sql: ISql, meeting: number): Promise<Announc
   }
 }
 
-async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Promise<Map<MemberId, string>> {
+async function readEntitled(tx: ISql, meeting: number, members: MemberId[]): Promise<Roll> {
   if (members.length === 0) return new Map()
-  const rows = await tx<{ id: MemberId; name: string }[]>`
-    select member_id id, name from plenum.roll
-    where meeting_id = ${meeting} and member_id = any(${members}::bigint[]) and not struck order by name, member_id`
-  return new Map(rows.map(({ id, name }) => [id, withoutDirections(name)]))
+  const rows = await tx<{ id: MemberId; name: string; isVoteless: boolean; place: MemberId }[]>`
+    select member_id id, name, is_voteless "isVoteless", coalesce(place_of, member_id) place from plenum.roll
+    where meeting_id = ${meeting} and (member_id = any(${members}::bigint[]) or place_of is not null) and not struck
+    order by name, member_id`
+  return rollOf(
+    rows.map(({ id, name, isVoteless, place }) => [
+      id,
+      withoutDirections(name),
+      false,
+      '1',
+      isVoteless,
+      place,
+    ]),
+  )
 }
 
 /** Records how the question of this write differs from its item at the opening. */

@@ -31,7 +31,7 @@ function differences(was, put, { changes = {}, others = [], above = [], withdraw
     barred: [],
     census: {},
   }
-  const entitled = new Map(['Ada', 'Bo', 'Cy'].map((name, n) => [n + 1, name]))
+  const entitled = new Map(['Ada', 'Bo', 'Cy'].map((name, n) => [n + 1, { name, struck: false }]))
   const agenda = [...above, { ...was, ...changes }, ...others]
   return putDifferences(
     { ...question, majority: ordinary, ...put },

@@ -12,6 +12,7 @@ import type { Majority, QuestionTerms } from '../../assembly/data.ts'
 import type { Rules } from '../../assembly/rules.ts'
 import { decisionFields } from '../../assembly/terms.ts'
 import type { Happening } from '../../incidents/kinds.ts'
+import type { Roll } from '../../model/assembly.ts'
 import type { MemberId } from '../../model/member.ts'
 import { standing } from '../../parts/agenda/outcome.ts'
 import { guessNamesItem } from '../../parts/agenda/standing/adapter/guess-announced.ts'
@@ -26,6 +27,8 @@ import {
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
+import { rollOfClass } from '../../voting/franchise.ts'
+import { termsOfClass } from '../../voting/repeat.ts'
 import { draftFor, isBarLeftToDesk, settingFor } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { majorityFor } from '../../voting/needed.ts'
@@ -48,8 +51,8 @@ export type Setting = Readonly<{
   agenda: Agenda
   rules: Rules
   withdrawals: readonly Withdrawal[]
-  /** The names of those among `membersNamedBy` who have a vote. */
-  entitled: ReadonlyMap<MemberId, string>
+  /** Those among `membersNamedBy` who have a vote, and the substitutes who have one. */
+  entitled: Roll
   language: Language
   /** Whether the question says that the chair was asked for its words. */
   wasChairAsked?: true | undefined
@@ -351,9 +354,12 @@ function candidateSides(comparison: Comparison): Sides[] {
 
 function voterSides({ put, is, agenda, prepared, entitled, language }: Comparison): Sides[] {
   const t = incidentTextsIn(language)
-  const votersBy = (barred: readonly MemberId[], only?: { name: string; members?: readonly MemberId[] }) => {
-    const [within, without] = [only && new Set(only.members), new Set(barred)]
-    const members = [...entitled].filter(([id]) => within?.has(id) !== false)
+  const votersBy = (barred: readonly MemberId[], only?: Prepared['class']) => {
+    const without = new Set(barred)
+    const members = Array.from(
+      only ? rollOfClass(entitled, only) : entitled,
+      ([id, { name }]) => [id, name] as const,
+    )
     const names = members.flatMap(([id, name]) => (without.has(id) ? name : []))
     const voters = only ? `${only.name} (${members.length})` : t('putDiffers.all')
     return {
@@ -362,7 +368,7 @@ function voterSides({ put, is, agenda, prepared, entitled, language }: Compariso
     }
   }
   const planned = votersBy(prepared.barred ?? (isBarLeftToDesk(agenda, is) ? put.barred : []), prepared.class)
-  const now = votersBy(put.barred, put.census.class)
+  const now = votersBy(put.barred, put.census.class && termsOfClass(put.census.class))
   return sides('voters', [planned.voting, now.voting], {
     what: 'voters',
     before: planned.text,

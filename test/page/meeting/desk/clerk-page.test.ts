@@ -159,4 +159,36 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     await scrollAndPress(button(page.getByRole('group', { name: 'Nina Neu' }), 'No phone'))
     await page.getByText('1 in the hall').waitFor()
   })
+
+  test('the desk names what ends before a substitute takes a place', async (t) => {
+    await club.addMembers([{ name: 'Flo Nye', entitled: false, isVoteless: true }])
+    const { desk, path } = await openAsClerk(club, await club.schedule(ada))
+    await give(
+      desk,
+      { type: 'rules', rules: houseRules },
+      { type: 'open' },
+      { type: 'checkin', user: bo, way: 'paper' },
+      { type: 'mandate', principal: ada, holder: bo },
+    )
+    const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
+    await press(button(page, 'More'))
+    await press(button(page, 'Voting list'))
+    const form = page.getByRole('form', { name: 'Seat a substitute' })
+    for (const [label, name] of [
+      ['Who gives up the place', 'Bo Ek'],
+      ['Who takes it', 'Flo Nye'],
+    ]) {
+      await form.getByRole('searchbox', { name: label }).fill(name)
+      await scrollAndPress(button(form, name))
+    }
+    await lookAt(page, 'substitute-form')
+    await page.setViewportSize(laptop)
+    await scrollAndPress(button(form, 'Hand over the place'))
+    const dialog = page.getByRole('dialog', { name: 'Give the place of Bo Ek to Flo Nye?' })
+    await dialog.getByText('Bo Ek still counts as present. These proxies end: Ada → Bo Ek.').waitFor()
+    await lookAt(page, 'substitute-question')
+    await page.setViewportSize(laptop)
+    await press(button(dialog, 'Hand over the place'))
+    await page.getByText('Flo Nye has the place of Bo Ek.').waitFor()
+  })
 })

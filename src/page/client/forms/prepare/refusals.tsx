@@ -21,7 +21,8 @@ const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
 export function Refusals({ state: { refusals }, step }: { state: State; step: string }): JSX.Element {
   const { client } = useTools()
   const shown = refusals.filter(
-    ({ command, code }) => command?.type !== 'message' && code !== 'advanceAffected',
+    ({ command, code }) =>
+      command?.type !== 'message' && code !== 'advanceAffected' && code !== 'substitutionAffects',
   )
   const earlier = useRef(shown)
   useLayoutEffect(() => {

@@ -92,6 +92,7 @@ export type OwnerAndDay = { user?: number; owner?: string; due?: string | null }
 export type AssemblyCommand =
   | { type: 'rules'; rules: Partial<Rules>; base?: BaseStamps }
   | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
+  | { type: 'roll'; user: number; entitled: true; replaces: number; confirmed: boolean }
   | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' | 'unopen' }
   | { type: 'delegate'; holder: number | 'chair' | null }

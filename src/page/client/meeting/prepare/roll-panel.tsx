@@ -10,6 +10,7 @@ import { BoxAhead } from '../../forms/box-ahead.tsx'
 import { Panel, type PanelProps } from '../../forms/prepare/panel.tsx'
 import { t } from '../../forms/rules/texts.ts'
 import { useSend } from '../../live/send.ts'
+import { Substitution } from './substitution.tsx'
 
 /** One request for a hundred who come at once. */
 const askAfterMs = 500
@@ -116,6 +117,7 @@ export function RollPanel({ state, onClose }: PanelProps): JSX.Element | null {
       </div>
       <div class="prepare-columns">
         {!forecast && <Correction state={state} />}
+        {!forecast && <Substitution state={state} />}
         <Absent state={state} />
       </div>
     </Panel>

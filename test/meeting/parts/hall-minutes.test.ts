@@ -44,7 +44,10 @@ test('the minutes add the hall’s hands to the votes by name, and no verifier l
   )
   const { short, text, facts, vote } = await meeting.finish()
   assert.equal(facts.format, 'plenum-minutes-6')
-  assert.match(flat(short), /Votes were open, online and in the hall\..* 3 for, 1 against, 1 abstained/)
+  assert.match(
+    flat(short),
+    /Votes were open, and cast electronically or by hand\..* 3 for, 1 against, 1 abstained/,
+  )
   assert.match(flat(text), /Votes by hand: 4 of 4\..*Online By hand Total.* Yes 0 3 3 No 1 0 1 /)
   assert.match(flat(text), /No: Ada Could vote by hand, counted without names: Bo, Cleo, Dag, Eli/)
   assert.doesNotMatch(text, /Did not vote:/)

@@ -176,7 +176,7 @@ const sentences: [string, object, Record<string, object>][] = [
     },
   ],
   ['or cast in advance', held(inAdvance), { 'none was': held(hands) }],
-  ['Votes were open, and cast online.', {}, { 'the hall voted too': held(confirmedBy('Ben')) }],
+  ['Votes were open, and cast electronically.', {}, { 'the hall voted too': held(confirmedBy('Ben')) }],
   [
     'a count in the hall alone',
     { ...held(confirmedBy('Ada')), offices: [{ name: 'Ben', role: 'teller', from: facts.opened, to: null }] },

@@ -163,7 +163,7 @@ export function openManner({ poll, isWritten }: Vote): OpenManner | null {
   return decision.manner === 'hands' || isAllInHall ? 'hands' : 'online'
 }
 
-/** The words for a manner. Where some of these votes also had a count in the hall, "online" alone would be untrue. */
+/** The words for a manner. Where some of these votes also had a count in the hall, "electronically" alone would be untrue. */
 export function mannerSaid(manner: OpenManner, votes: readonly Vote[]): OpenManner | 'both' {
   const hasHall = votes.some((vote) => openManner(vote) === 'online' && vote.poll.hall)
   return manner === 'online' && hasHall ? 'both' : manner
@@ -253,7 +253,6 @@ export function votingTexts(votes: readonly Vote[], wording: ShortWording): stri
       ? [
           short('manner', {
             manner: mannerSaid(manner, votes),
-            venue: wording.venue,
             isAlways: String(isAlways),
             hasAdvance: String(hasAdvance),
           }),

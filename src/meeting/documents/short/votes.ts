@@ -119,8 +119,7 @@ function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing:
   const manner = openManner(vote)
   if (manner === null || manner === printing.usualManner) return figures
   const hasAdvance = String(hasAdvanceVotes(vote))
-  const { short, venue } = wording
-  return short('byManner', { manner: mannerSaid(manner, [vote]), venue, hasAdvance, figures })
+  return wording.short('byManner', { manner: mannerSaid(manner, [vote]), hasAdvance, figures })
 }
 
 /** The remark that would only repeat the list of nominees above. */

@@ -162,3 +162,28 @@ test('French co-owners’ minutes name with their shares all who did not say yes
     assert.doesNotMatch(printed, /Ada \[/)
   }
 })
+
+test('each motion of a vote en bloc has its outcome beneath it', () => {
+  const [first] = facts.polls
+  const heading = { ...facts.items[0], text: '' }
+  const motions = ['Oars', 'Sails'].map((title, n) => ({
+    ...facts.items[1],
+    id: 11 + n,
+    parent: heading.id,
+    label: `1.${n + 1}`,
+    title,
+    text: `${title} are bought.`,
+    moved: null,
+    mover: 'Ben',
+  }))
+  function outcomesAfter(changes: object): string[] {
+    const decision = { ...first.decision, purpose: 'motion', items: [11, 12], ...changes }
+    const polls = [{ ...first, item: heading.id, standing: undefined, decision }]
+    const printed = print({ items: [heading, ...motions], polls })
+    return Array.from(printed.matchAll(/Moved by Ben\.\n(?:.+\n)*?(.+) en bloc/g), ([, outcome]) => outcome)
+  }
+  const { outcome, census } = first.decision
+  assert.deepEqual(outcomesAfter({}), ['Carried', 'Carried'])
+  assert.deepEqual(outcomesAfter({ outcome: { ...outcome, carried: false } }), ['Not carried', 'Not carried'])
+  assert.deepEqual(outcomesAfter({ census: { ...census, quorate: false } }), ['Put', 'Put'])
+})

@@ -12,7 +12,7 @@ import { asides, type Block, lines, withFullStop, written } from '../minutes/blo
 import { decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
-import { isPutIn } from '../minutes/joint.ts'
+import { isPutIn, jointResults } from '../minutes/joint.ts'
 import { participationTexts } from '../minutes/long.ts'
 import { nominees } from '../minutes/nominees.ts'
 import { printEntries } from '../minutes/print-entries.ts'
@@ -28,6 +28,7 @@ import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
 import { voteBlocks } from './votes.ts'
 import { sinceSentTexts } from '../minutes/since-sent.ts'
+import { lackOf } from '../../voting/verdict.ts'
 import { isProposal, textBeforeCorrection } from '../../voting/words.ts'
 import { endsWithApologies, isApologies } from '../../voting/item-kinds.ts'
 import { apologiesText, itemForApologies } from './people.ts'
@@ -165,6 +166,15 @@ function endBlocks(item: MinutesItem, { facts, votes, t }: ShortWording): Block[
   return lines(item.state === 'withdrawn' ? [reasonTexts(t.language)('nobodyStood', { seats })] : [])
 }
 
+/** The decision itself follows the last of the motions that were put together. */
+function blocTexts(item: MinutesItem, { votes, short }: ShortWording): string[] {
+  return jointResults(item, votes).flatMap(({ vote: { poll }, verdict }) => {
+    const { kind, census, outcome = null } = poll.decision ?? {}
+    if (kind !== 'motion' || !census || verdict === 'put') return []
+    return short('enBloc', { verdict: lackOf(census, outcome).lacks ? 'put' : verdict })
+  })
+}
+
 export const votesAmong = (entries: readonly Entry[]): Vote[] =>
   entries.flatMap((entry) => (entry.type === 'vote' ? entry.vote : []))
 
@@ -200,7 +210,11 @@ export function itemBlocks(
         return written(t('asAmended'), isNews && !isAmendment(item) ? item.text : '')
       }
       case 'fate':
-        return [...endBlocks(item, wording), ...lines(undecidedTexts(item, wording))]
+        return [
+          ...lines(headed.has(item) ? blocTexts(item, wording) : []),
+          ...endBlocks(item, wording),
+          ...lines(undecidedTexts(item, wording)),
+        ]
       case 'task':
         return taskBlocks(item, t)
       case 'note':

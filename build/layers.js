@@ -80,6 +80,7 @@ export const layers = {
     ['record'],
   ],
   'meeting/parts/': [
+    ['sittings'],
     ['booth', 'declared', 'floor', 'link-log', 'timed-notes', 'visitors'],
     ['agenda', 'hall'],
     ['ballot', 'details', 'displaced', 'guests', 'lobby', 'office', 'shares'],
@@ -160,7 +161,7 @@ export const boundaries = [
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{announced-words,canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{arriving,last-name,line-codes,refusal-codes,secret}.ts',
-      'meeting/parts/{agenda,details,floor,hall,office,timed-notes,visitors}/data.ts',
+      'meeting/parts/{agenda,details,floor,hall,office,sittings,timed-notes,visitors}/data.ts',
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/agenda/{joint-words,tree}.ts',

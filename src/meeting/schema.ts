@@ -19,6 +19,7 @@ import { itemActs, itemCandidates, itemNominations, itemOriginal, itemTables } f
 import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
+import { sittingTables } from './parts/sittings/schema.ts'
 import { timedNoteTable } from './parts/timed-notes/schema.ts'
 import {
   answeredKeepTerms,
@@ -381,6 +382,7 @@ const migrations: Migrations = {
   -- After a substitution: the member who first had the place that this one has, or had last.
   alter table plenum.roll add place_of bigint;
   alter table plenum.roll_change add replaces bigint, add former_weight numeric(18, 6), add after_item integer, add after_poll integer`,
+  172: sittingTables,
 }
 
 const site: ForeignTables = {

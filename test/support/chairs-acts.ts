@@ -136,4 +136,6 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   minute: () => ({ type: 'minute', text: 'All agreed.' }),
   details: () => ({ type: 'details', place: 'Her house' }),
   convened: plain('convened'),
+  adjourn: plain('adjourn'),
+  resume: plain('resume'),
 }

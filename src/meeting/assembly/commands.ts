@@ -3,7 +3,7 @@ import type { Assembly } from '../model/assembly.ts'
 import type { GivenWeights } from '../parts/shares/protocol.ts'
 import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
-import type { Attendee, Meeting } from '../model/view.ts'
+import { type Attendee, isAdjourned, type Meeting } from '../model/view.ts'
 import { appointHolder } from './chair-proxies.ts'
 import { changeRoll, type RollChange } from './change-roll.ts'
 import type { Census, Tiebreak } from './data.ts'
@@ -59,7 +59,7 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
     case 'setWeights':
       return setWeights(meeting, assembly, by, command.given)
     case 'census':
-      return sayCensus(assembly)
+      return isAdjourned(meeting) ? refuse('adjourned') : sayCensus(assembly)
     case 'unopen':
       return unopen(meeting, assembly, by)
     case 'delegate':
@@ -106,7 +106,8 @@ function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rul
 /** Takes the opening back, so that rules, roll and agenda can be prepared again. The record begins with the next one. */
 function unopen({ state, poll, result }: Meeting, assembly: Assembly, by: Attendee): Change | Rejection {
   if (state !== 'open') return refuse('notOpen')
-  if (poll || result || assembly.wasFinished) return refuse('openingStands')
+  const wasAdjourned = assembly.parts.sittings.adjournments > 0
+  if (poll || result || assembly.wasFinished || wasAdjourned) return refuse('openingStands')
   const undone = change(
     {
       lines: [systemLine('unopened', { by: by.name })],

@@ -19,6 +19,7 @@ import { office } from '../parts/office/office.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import { displaced } from '../parts/displaced/displaced.ts'
+import { sittings } from '../parts/sittings/sittings.ts'
 import { hall } from '../parts/hall/hall.ts'
 
 export const parts: Parts = {
@@ -36,6 +37,7 @@ export const parts: Parts = {
   lobby,
   details,
   linkLog,
+  sittings,
 }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }

@@ -6,7 +6,7 @@ import { usesShares } from '../voting/needed.ts'
 import type { AssemblyFact, BallotFact } from '../model/facts.ts'
 import type { StoredParts } from '../model/parts.ts'
 import type { Poll } from '../model/poll.ts'
-import type { Meeting } from '../model/view.ts'
+import { isAdjourned, type Meeting } from '../model/view.ts'
 import type { Mandate } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Millis } from '../../hub/telling.ts'
@@ -139,7 +139,7 @@ export function countAssembly(meeting: Meeting, now: Millis, members?: readonly 
   }
   assembly.census = roll && censusOf(rules, sums, rules.quorum?.at === 'opening' && recorded === true)
   const isNews = recorded !== null && assembly.census !== null && assembly.census.quorate !== recorded
-  assembly.crossedAt = isNews ? (assembly.crossedAt ?? now) : null
+  assembly.crossedAt = isNews && !isAdjourned(meeting) ? (assembly.crossedAt ?? now) : null
 }
 
 const noAssembly = {

@@ -11,7 +11,7 @@ import { silenceOf } from '../parts/floor/silence.ts'
 import { disconnects } from '../model/disconnects.ts'
 import { waitInLobby } from '../parts/lobby/lobby.ts'
 import type { PublishedKeys } from '../model/secret.ts'
-import { type Attendee, attendeeBy, type Meeting } from '../model/view.ts'
+import { type Attendee, attendeeBy, isAdjourned, type Meeting } from '../model/view.ts'
 import { mayTouchAdvance, type Write } from '../model/writes.ts'
 import {
   type Credential,
@@ -215,7 +215,7 @@ function decideJoins(
   const revoked = revokeOnJoin(
     meeting,
     joining.flatMap(({ credential: { id, startsInMs } }) =>
-      meeting.state === 'pending' && startsInMs > arrivingMs ? [] : id,
+      isAdjourned(meeting) || (meeting.state === 'pending' && startsInMs > arrivingMs) ? [] : id,
     ),
   )
   return decisionOf(revoked ? both(joined, revoked) : joined, run.length, answers)

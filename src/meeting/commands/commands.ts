@@ -23,7 +23,7 @@ import { endingAtDeadline, papersMinutes, papersOut, voteElsewhere } from '../pa
 import { disconnects, kickedForGood } from '../model/disconnects.ts'
 import type { PartCommand } from '../model/parts.ts'
 import { type Poll, type PollDraft, type PollEnding, questionOf } from '../model/poll.ts'
-import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
+import { type Attendee, isAdjourned, isInAssembly, type Meeting } from '../model/view.ts'
 import { meetingClosed, notPermitted, refuse } from '../model/rejections.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
@@ -188,6 +188,7 @@ export function decide(
     case 'assembly':
       return decideAssembly(meeting, by, command.command)
     case 'part':
+      if (command.wire === 'adjourn' && isTieOpen(meeting)) return tieFirst
       return isInAssembly(meeting) ? decideInPart(meeting, by, command, now) : noRules
   }
 }
@@ -248,6 +249,7 @@ function openPoll(
   const { state, poll, endedPolls } = meeting
   if (isRejection(draft)) return draft
   if (state !== 'open') return refuse('notOpen')
+  if (isAdjourned(meeting)) return refuse('adjourned')
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   if (isTypedUp(meeting) && !draft.assembly?.manner) return refuse('notDatedBack')

@@ -154,6 +154,8 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   if (isInAssembly(meeting)) applyToParts(meeting, fact, now)
   if (fact.type === 'part' && fact.part === 'hall')
     countAssembly(meeting, now, fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added)
+  if (fact.type === 'part' && fact.part === 'sittings' && fact.fact.type !== 'attended')
+    countAssembly(meeting, now)
 }
 
 function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {

@@ -134,6 +134,16 @@ export type MinutedNote = Omit<TimedNote, 'item'> & {
   afterPoll?: number
 }
 
+/** A break, and the sitting after it. `afterItem` had been begun last, and `afterPoll` put last. */
+export type Adjournment = {
+  at: Moment
+  resumed?: Moment
+  /** The highest attendance of that sitting. */
+  attendance?: Census
+  afterItem?: number
+  afterPoll?: number
+}
+
 /** How things stood when a poll ended. `text` is that of its item. */
 export type Standing = {
   roll: RollMark
@@ -374,6 +384,8 @@ export type MinutesFacts = {
   incidents?: Incident[]
   /** Absent if there are none. Those that were struck out are only in the record. */
   timedNotes?: MinutedNote[]
+  /** Absent if the meeting had one sitting. */
+  adjournments?: Adjournment[]
   circumstances?: Circumstances
   /** What officers did, and at which decisions it is told. */
   acts?: Act[]

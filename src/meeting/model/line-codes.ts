@@ -156,6 +156,8 @@ export const lineCodes = {
   typedUp: notice('The meeting is entered after its day by {by}'),
   unopened: notice('The opening was taken back by {by}'),
   reopened: notice('This meeting is being re-opened by {by}'),
+  adjourned: notice('The meeting was adjourned by {by}'),
+  resumed: notice('The meeting was resumed by {by}'),
 
   joined: presence('Member {name} joined the meeting'),
   joinedByProxy: presence('Member {name} joined the meeting (through proxy {proxy})'),

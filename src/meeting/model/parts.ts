@@ -12,6 +12,7 @@ import type { LinkLogTypes } from '../parts/link-log/types.ts'
 import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../parts/office/types.ts'
+import type { SittingsTypes } from '../parts/sittings/types.ts'
 import type { HallTypes } from '../parts/hall/types.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
@@ -30,6 +31,7 @@ export type PartTypes = {
   lobby: LobbyTypes
   details: DetailsTypes
   linkLog: LinkLogTypes
+  sittings: SittingsTypes
 }
 
 export type PartName = keyof PartTypes

@@ -63,7 +63,7 @@ export const refusalCodes = {
     'Meeting is not open',
     '`finish` while pending, `newpoll` and `convened` while not open',
   ),
-  pollUnderWay: forPeople('There is already an active poll', '`newpoll`'),
+  pollUnderWay: forPeople('There is already an active poll', '`newpoll`, `adjourn`'),
   justAsked: forPeople(
     'This question was just asked, please word it differently or wait a moment',
     '`newpoll` within 10 seconds of the end of a poll with the same question, because a vote identifies its poll only by the question',
@@ -96,7 +96,7 @@ export const refusalCodes = {
   rulesNotObject: forClients('Invalid rules: an object is expected', '`rules`'),
   openingStands: forPeople(
     'The opening can no longer be taken back',
-    '`unopen` after the first poll has begun, or after a `finish`',
+    '`unopen` after the first poll has begun, or after a `finish` or an `adjourn`',
   ),
   rulesFixed: forPeople('The roll is fixed, its rules cannot be changed', '`rules` after the opening'),
   invalidWeight: forPeople(
@@ -226,6 +226,9 @@ export const refusalCodes = {
     '`newpoll` within 90 seconds of a secret count: wait for them, or send `gone`',
     { label: 'The quorum depends on people who are not connected' },
   ),
+  adjourned: forPeople('The meeting is adjourned', '`newpoll`, `census` or `adjourn`: send `resume` first'),
+  notAdjourned: forPeople('The meeting is not adjourned', '`resume`'),
+  noBreakInTyping: forPeople('A meeting that is typed up cannot be adjourned', '`adjourn`'),
   noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),
   mayNotVote: forPeople(
     'You may not vote on this question',
@@ -273,7 +276,7 @@ export const refusalCodes = {
   chairDecides: forPeople('By the rules the chair decides this tie', '`tiebreak` with another `by`'),
   noCastingVoter: forPeople('No chair is present who may decide this tie', '`tiebreak` by an organiser'),
   lotDecides: forPeople('By the rules the lot decides this tie', '`tiebreak` with another `by`'),
-  tieFirst: forPeople('The tie has to be decided first', '`newpoll`, `finish`'),
+  tieFirst: forPeople('The tie has to be decided first', '`newpoll`, `finish`, `adjourn`'),
   voteUnderWay: forPeople(
     'The question under way has to be ended first',
     "`finish`, if rules decide the question; `goto`; and `item`, `nominate` or `stand` on the question's item",

@@ -214,6 +214,8 @@ const ofAssembly = [
   'Item 3 was postponed',
   'Item 3 was withdrawn',
   'The text of item 3 is confirmed as amended',
+  'The meeting was adjourned by Ada',
+  'The meeting was resumed by Ada',
   'The speaking time is 60 seconds from now on',
   'The speaking time has no limit from now on',
   'Question 2: item 3 is adopted by the answer "Yes"',

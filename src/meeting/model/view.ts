@@ -131,5 +131,9 @@ export type InAssembly = Meeting & { assembly: Assembly }
 
 export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting.assembly !== undefined
 
+/** Whether an assembly is between two sittings. */
+export const isAdjourned = ({ assembly }: Pick<Meeting, 'assembly'>): boolean =>
+  assembly !== undefined && assembly.parts.sittings.adjournedAt !== null
+
 /** How long idempotency keys are kept. */
 export const rememberedMs = 3_600_000

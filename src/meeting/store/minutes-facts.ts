@@ -236,6 +236,18 @@ async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesF
   return timedNotes ? { timedNotes: bare(timedNotes) } : {}
 }
 
+async function readAdjournments(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'adjournments'>> {
+  const [{ adjournments }] = await sql<[Pick<MinutesFacts, 'adjournments'>]>`
+    select json_agg(json_strip_nulls(json_build_object('at', ${moment(sql, 'j.adjourned_at')},
+      'resumed', ${moment(sql, 'j.resumed_at')}, 'attendance', attendance,
+      'afterItem', (select id from plenum.item where meeting_id = j.meeting_id and started_at <= j.adjourned_at
+        order by started_at desc, position desc limit 1),
+      'afterPoll', (select max(id) from plenum.poll where meeting_id = j.meeting_id and opened_at <= j.adjourned_at)))
+      order by adjourned_at) adjournments
+    from plenum.adjournment j where meeting_id = ${meeting}`
+  return adjournments ? { adjournments: bare(adjournments) } : {}
+}
+
 async function readAdvanceVoters(sql: ISql, meeting: number): Promise<AdvanceVoter[]> {
   const [{ voters }] = await sql<[{ voters: AdvanceVoter[] }]>`
     select coalesce(json_agg(json_strip_nulls(json_build_object('id', w.member_id, 'name', r.name, 'at', ${moment(sql, 'w.cast_at')},
@@ -487,6 +499,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     }),
     ...(await read(() => readCircumstances(sql, id))),
     ...(await read(() => readTimedNotes(sql, id))),
+    ...(await read(() => readAdjournments(sql, id))),
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },

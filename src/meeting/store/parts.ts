@@ -14,6 +14,7 @@ import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../parts/office/store.ts'
 import { linkLogStore } from './link-log.ts'
 import type { PartStore } from './part-store.ts'
+import { sittingsStore } from '../parts/sittings/store.ts'
 import { hallStore } from '../parts/hall/store.ts'
 
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
@@ -31,6 +32,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   lobby: lobbyStore,
   details: detailsStore,
   linkLog: linkLogStore,
+  sittings: sittingsStore,
 }
 const names = Object.keys(stores) as PartName[]
 

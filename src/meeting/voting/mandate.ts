@@ -3,7 +3,7 @@ import type { Assembly } from '../model/assembly.ts'
 import type { ByHolder } from '../model/by-holder.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import { type InAssembly, type Meeting } from '../model/view.ts'
+import { isAdjourned, type InAssembly, type Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -199,10 +199,12 @@ export function changeMandate(
  * Revokes the mandates of joining members, if the rules end a mandate when its principal arrives. A reconnection or a
  * second connection is not an arrival.
  */
-export function revokeOnJoin({ assembly, attendees }: Meeting, joining: readonly MemberId[]): Change | null {
+export function revokeOnJoin(meeting: Meeting, joining: readonly MemberId[]): Change | null {
+  const { assembly, attendees } = meeting
   if (assembly?.rules.mandates.presence !== 'revokes') return null
+  const hasArrived = (member: MemberId): boolean => attendees.has(member) && !isAdjourned(meeting)
   const ended = joining.flatMap((member) =>
-    attendees.has(member) ? [] : (assembly.mandates.get(member) ?? assembly.resting.get(member) ?? []),
+    hasArrived(member) ? [] : (assembly.mandates.get(member) ?? assembly.resting.get(member) ?? []),
   )
   if (ended.length === 0) return null
   return changeOf(

@@ -113,6 +113,7 @@ function entryMarkup(editing: Editing, entry: Entry): Markup | null {
       return endMarkup(editing, item)
     case 'lastText':
     case 'substitution':
+    case 'break':
       return null
   }
 }

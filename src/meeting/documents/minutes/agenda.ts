@@ -4,6 +4,7 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { digestText } from '../../parts/ballot/texts.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
+import { breakBlocks } from './breaks.ts'
 import { changeBlocks, numberedBlocks } from './changes.ts'
 import { adoptedText, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf } from './entries.ts'
@@ -69,6 +70,8 @@ export function agenda(
         return [noteBlock(entry.note, wording)]
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
+      case 'break':
+        return breakBlocks(entry.adjournment, wording)
       case 'vote': {
         const { sentences, warnings } = warningReader(facts, wording).at(entry.vote)
         return [...voteBlocks(entry.vote, wording), ...lines(sentences), ...cautions(warnings)]

@@ -1,7 +1,14 @@
 // A meeting as one sequence. The minutes, the full version and an extract print the same entries, each in its own words.
 
 import { isLate } from '../../minutes/announced-words.ts'
-import type { MinutedNote, MinutesFacts, MinutesItem, Substitution } from '../../minutes/facts.ts'
+import type {
+  Adjournment,
+  MinutedNote,
+  MinutesFacts,
+  MinutesItem,
+  Substitution,
+} from '../../minutes/facts.ts'
+import { isPutAfter } from '../../minutes/sittings.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isPutIn } from './joint.ts'
 import { substitutionsIn } from './substitutions.ts'
@@ -17,6 +24,7 @@ export type Entry =
   | Readonly<{ type: 'note'; item: MinutesItem | undefined; note: MinutedNote }>
   | Readonly<{ type: 'vote'; item: MinutesItem | undefined; vote: Vote }>
   | Readonly<{ type: 'substitution'; item: undefined; substitution: Substitution }>
+  | Readonly<{ type: 'break'; item: undefined; adjournment: Adjournment }>
 
 /** The polls' ids serve as the clock: what happened between two polls has a fraction. */
 type Timed = Readonly<{ time: number; entries: Entry[]; isSubItem?: boolean }>
@@ -78,15 +86,42 @@ function brokenAt(times: readonly number[], subItem: Timed): Timed[] {
   ]
 }
 
-/** A substitution follows what had happened by then, and comes before every later vote. */
-function withSubstitution(entries: Entry[], substitution: Substitution): Entry[] {
-  const { afterItem, afterPoll = 0 } = substitution.replaces
-  const next = entries.findIndex((entry) => entry.type === 'vote' && entry.vote.poll.id > afterPoll)
-  const last = (next === -1 ? entries : entries.slice(0, next)).findLastIndex(
-    ({ type, item }) =>
-      type === 'vote' || type === 'substitution' || (item !== undefined && item.id === afterItem),
+type Interlude = Pick<Adjournment, 'at' | 'afterItem' | 'afterPoll'> & { entry: Entry }
+
+/** The breaks and substitutions, in the order of their times. */
+const interludesOf = (facts: MinutesFacts): Interlude[] =>
+  [
+    ...(facts.adjournments ?? []).map((adjournment): Interlude => ({
+      ...adjournment,
+      entry: { type: 'break', item: undefined, adjournment },
+    })),
+    ...substitutionsIn(facts).map((substitution): Interlude => ({
+      ...substitution.replaces,
+      at: substitution.at,
+      entry: { type: 'substitution', item: undefined, substitution },
+    })),
+  ].sort((one, other) => Date.parse(one.at) - Date.parse(other.at))
+
+/** It stands after all that had happened by then, and may interrupt an item. */
+function withInterlude(entries: Entry[], interlude: Interlude): Entry[] {
+  const { at, afterItem } = interlude
+  const isLaterVote = (entry: Entry | undefined): boolean =>
+    entry?.type === 'vote' && isPutAfter(interlude, entry.vote.poll)
+  const limit = entries.some(isLaterVote) ? entries.findIndex(isLaterVote) : entries.length
+  const last = entries
+    .slice(0, limit)
+    .findLastIndex(({ type, item }) =>
+      type === 'opening' ? item.id === afterItem : ['vote', 'break', 'substitution'].includes(type),
+    )
+  const next = entries.findIndex(
+    (entry, place) =>
+      place > last &&
+      (entry.type === 'opening' ||
+        isLaterVote(entry.type === 'lastText' ? entries[place + 1] : entry) ||
+        (entry.type === 'note' && Date.parse(entry.note.at) > Date.parse(at))),
   )
-  return entries.toSpliced(last + 1, 0, { type: 'substitution', item: undefined, substitution })
+  const place = next === -1 ? entries.length : next
+  return entries.toSpliced(place, 0, interlude.entry)
 }
 
 export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] {
@@ -160,5 +195,5 @@ export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] 
 
   const events = inOrder([...timedItems(inOrderTaken(mainItems(facts), facts)), ...timedVotes(undefined)])
   const all = [...notesBetween(null), ...events.flatMap(({ entries }) => entries)]
-  return substitutionsIn(facts).reduce(withSubstitution, all)
+  return interludesOf(facts).reduce(withInterlude, all)
 }

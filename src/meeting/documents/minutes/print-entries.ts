@@ -12,12 +12,13 @@ type EntryPrinter = Readonly<{
 
 /** Prints entries so that none stands under the heading of another item. */
 export function printEntries(entries: readonly Entry[], { blocksOf, back, headedBy }: EntryPrinter): Block[] {
-  let current: MinutesItem | undefined
+  let current: MinutesItem | 'break' | undefined
   return entries.flatMap((entry) => {
     const blocks = blocksOf(entry)
     const { type, item } = entry
+    if (type === 'break') current = 'break'
     const needsNoHeading =
-      type === 'task' || type === 'substitution' || (type === 'note' && (!item || item.isTask))
+      ['task', 'break', 'substitution'].includes(type) || (type === 'note' && (!item || item.isTask))
     if (blocks.length === 0 || needsNoHeading) return blocks
     const above = item && (headedBy?.(item) ?? item)
     const isPlaced = above === current || (type === 'opening' && above === item)

@@ -6,6 +6,7 @@ import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
+import { breakBefore } from '../../minutes/sittings.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { asides, type Block, lines, type Printed } from '../minutes/block.ts'
@@ -65,7 +66,7 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   const headings = chosen
     .flatMap((item) => ancestorsOf(facts.items, item))
     .filter((item) => !chosen.includes(item))
-  const entries = entriesOf(facts, wording.votes).filter((entry: Entry): boolean => {
+  const isChosen = (entry: Entry): boolean => {
     const { type, item } = entry
     if (!item) return type === 'vote' && items.has(outside)
     if (!headings.includes(item)) return chosen.includes(item)
@@ -75,8 +76,12 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     if (type === 'vote')
       return entry.vote.poll.item === item.id && entry.vote.poll.decision?.purpose !== 'side'
     return type === 'opening' || type === 'lastText' || type === 'fate'
-  })
-  const votes = votesAmong(entries)
+  }
+  const all = entriesOf(facts, wording.votes)
+  const votes = votesAmong(all.filter(isChosen))
+  // The head has the attendance of the first sitting, so a later decision brings that of its own.
+  const breaks = new Set(votes.map(({ poll }) => breakBefore(facts, poll)))
+  const entries = all.filter((one) => (one.type === 'break' ? breaks.has(one.adjournment) : isChosen(one)))
   return [
     ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),

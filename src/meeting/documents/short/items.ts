@@ -9,6 +9,7 @@ import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { ownQuestion } from '../decision/decision.ts'
 import { announcement } from '../minutes/announced.ts'
 import { asides, type Block, lines, withFullStop, written } from '../minutes/block.ts'
+import { breakBlocks } from '../minutes/breaks.ts'
 import { decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
@@ -221,6 +222,8 @@ export function itemBlocks(
         return [noteBlock(entry.note, wording)]
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
+      case 'break':
+        return breakBlocks(entry.adjournment, wording)
       case 'vote': {
         const isMarked = item !== undefined && lateAside(item, wording) !== ''
         return voteBlocks(entry.vote, wording, { ...terms, isMarked })

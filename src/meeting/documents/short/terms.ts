@@ -5,6 +5,7 @@ import { inShares, millionths } from '../../../counting/shares.ts'
 import type { Census, Majority } from '../../assembly/data.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { countMistakenAt, presentIn } from '../../minutes/presence.ts'
+import { breakBefore } from '../../minutes/sittings.ts'
 import { maxAtTable } from '../../parts/hall/data.ts'
 import { countedIn } from '../../voting/census.ts'
 import { isUncounted } from '../../voting/declaration.ts'
@@ -44,9 +45,9 @@ const needsQuorum = ({ needed, shares }: Census): boolean => needed > 0 || share
 
 /** The attendance by which the meeting could decide: that at the opening, unless it was mistaken or grew enough only later. */
 function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census {
-  const later = votes.flatMap(({ poll: { decision } }) =>
-    decision && !decision.census.class ? decision.census : [],
-  )
+  const later = votes
+    .filter(({ poll }) => !breakBefore(facts, poll))
+    .flatMap(({ poll: { decision } }) => (decision && !decision.census.class ? decision.census : []))
   const [first = opening] = later
   const wasTickedLate = facts.typedUp !== undefined && first.present > opening.present
   const wasMistaken = countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0

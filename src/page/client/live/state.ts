@@ -21,6 +21,7 @@ import type {
 } from './assembly/protocol.ts'
 import { noDetails, receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './assembly/floor.ts'
+import type { SittingData } from '../../../meeting/parts/sittings/data.ts'
 import type { TimedNote } from '../../../meeting/parts/timed-notes/data.ts'
 import type { PartEvents } from '../../../meeting/assembly/data.ts'
 import type { Item } from './assembly/items.ts'
@@ -99,6 +100,7 @@ export type State = Reading &
     /** The poll and proxies received during a join, held until it completes. */
     joining: Joining | null
     timedNotes?: readonly TimedNote[]
+    sitting?: SittingData | null
     people: ReadonlyMap<number, Person>
     /** The absent members at the last query; null before the first. */
     absent: Absent | null
@@ -252,6 +254,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     result,
     results: withResult(state.results, result),
     lobby: [],
+    sitting: null,
     declarations: [],
     isGuest: false,
     isVoteless: false,
@@ -334,6 +337,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'presiding':
     case 'lobby':
     case 'minuted':
+    case 'sitting':
     case 'declarations':
     case 'hall':
     case 'checkin':

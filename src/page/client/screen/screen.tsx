@@ -34,7 +34,8 @@ export function Screen(): JSX.Element {
   const { phase, meeting, poll, pollEndsAt, here, assembly, agenda } = state
   const result = currentResult(state)
   const isOpen = meeting?.state === 'open'
-  const item = isOpen ? agenda.find((one) => one.state === 'now') : undefined
+  const isAdjourned = isOpen && state.sitting?.isAdjourned
+  const item = isOpen && !isAdjourned ? agenda.find((one) => one.state === 'now') : undefined
   const floor = isOpen ? state.floor : null
   const speaker = floor?.speaker ?? null
   const isSpeechNewer = useSince(speaker?.number, result?.id)
@@ -49,6 +50,7 @@ export function Screen(): JSX.Element {
     agenda,
     assembly,
     state.declarations,
+    isAdjourned,
   ])
   const isOver = phase.type === 'ended'
   // The last result stays visible until the next question, item or speech.
@@ -72,6 +74,7 @@ export function Screen(): JSX.Element {
               : ofTalk('connecting')}
         </Standing>
       )
+    if (isAdjourned) return <Standing>{t('standing.adjourned')}</Standing>
     if (poll) return isPlain ? <PlainPoll poll={poll} /> : <Vote state={state} poll={poll} />
     if (floor?.hands) return <HandsView hands={floor.hands} />
     if (last)

@@ -35,6 +35,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, agenda: takeItems(state.agenda, frame.data) }
     case 'minuted':
       return { ...state, timedNotes: frame.data }
+    case 'sitting':
+      return { ...state, sitting: frame.data }
     case 'declarations':
       return { ...state, declarations: frame.data }
     case 'lobby':

@@ -556,7 +556,7 @@ export function opening({ details: { begins, timezone } }: State): Action {
 
 /** The opening can be taken back until the first vote. */
 export const undoOpening = (state: State): Action | null =>
-  isChair(state) && state.meeting?.state === 'open' && !state.poll && !state.result
+  isChair(state) && state.meeting?.state === 'open' && !state.poll && !state.result && !state.sitting
     ? {
         says: 'do.unopen',
         give: [{ type: 'unopen' }],
@@ -564,6 +564,13 @@ export const undoOpening = (state: State): Action | null =>
         ask: { title: 'ask.unopen', more: 'ask.unopenMore', yes: 'do.unopen' },
       }
     : null
+
+export const adjourning: Action = {
+  says: 'more.adjourn',
+  give: [{ type: 'adjourn' }],
+  set: { picked: null },
+  ask: { title: 'ask.adjourn', more: 'ask.adjournMore', yes: 'do.adjourn' },
+}
 
 function forChair(state: State, phase: Phase): Actions {
   // An item's terms depend on the earlier votes.
@@ -583,6 +590,8 @@ function forChair(state: State, phase: Phase): Actions {
       return state.agenda.length === 0
         ? { main: anotherQuestion(null), links: [goOn(state, now)] }
         : { main: goOn(state, now), links: [anotherQuestion(null)] }
+    case 'adjourned':
+      return { main: { says: 'do.resume', give: [{ type: 'resume' }], set: { picked: null } }, links: [] }
     case 'item':
     case 'amendment':
       return withDemanded(state, withSubItems(state, phase.item, atItem(state, phase.item)))
@@ -616,7 +625,7 @@ function forChair(state: State, phase: Phase): Actions {
       return {
         main: { says: 'do.finish', give: [{ type: 'finish', advanceKnown: false }] },
         beside:
-          now || itemAfter(state.agenda, now) || state.agenda.length === 0
+          now || itemAfter(state.agenda, now) || state.agenda.length === 0 || state.sitting?.isAdjourned
             ? { says: 'do.back', set: { isEnding: false } }
             : undefined,
         links: [],

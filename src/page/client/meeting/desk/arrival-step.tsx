@@ -16,7 +16,7 @@ const askAgainMs = 500
 
 type Props = { state: State; assembly: Assembly; onCheckIn: () => void }
 
-/** Who is here, before the opening and until the first item. */
+/** Who is here, before the opening, until the first item, and in a break. */
 export function ArrivalStep({ state, assembly, onCheckIn }: Props): JSX.Element {
   const {
     present,
@@ -30,13 +30,14 @@ export function ArrivalStep({ state, assembly, onCheckIn }: Props): JSX.Element 
     rules,
   } = assembly
   const isOpen = state.meeting?.state === 'open'
+  const isAdjourned = state.sitting?.isAdjourned === true
   const here = present + (presentAlone ? 0 : represented) + advance
   const counts = { present, represented, absent: entitled - present - represented }
   return (
     <>
       <Heading
         over={[t('arrival.list', { n: entitled })]}
-        title={t(isOpen ? 'arrival.open' : 'arrival.title')}
+        title={t(isAdjourned ? 'arrival.adjourned' : isOpen ? 'arrival.open' : 'arrival.title')}
       />
       <ul class="desk-counts">
         {(['present', 'represented', 'absent'] as const).map((name) => (
@@ -63,7 +64,7 @@ export function ArrivalStep({ state, assembly, onCheckIn }: Props): JSX.Element 
         <Warning>{t('arrival.short', { here, needed })}</Warning>
       )}
       {!isOpen && <p>{t('arrival.fixed')}</p>}
-      {!isOpen && mayCheckIn(state) && (
+      {(!isOpen || isAdjourned) && mayCheckIn(state) && (
         <p>
           <button type="button" onClick={onCheckIn}>
             {t('more.checkIn')}

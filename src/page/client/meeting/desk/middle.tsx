@@ -42,6 +42,7 @@ export function Middle({
     case 'prepare':
     case 'arrival':
     case 'between':
+    case 'adjourned':
       return <ArrivalStep state={state} assembly={assembly} onCheckIn={onCheckIn} />
     case 'item':
     case 'amendment':

@@ -5,7 +5,7 @@ import { canGiveProxy, Proxies } from '../member/proxies.tsx'
 import { GuideLinks, ItemForm, morePanels, SubItemForm } from '../prepare/index.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { hasCall } from './call.ts'
-import { undoOpening } from './actions.ts'
+import { adjourning, undoOpening } from './actions.ts'
 import { ActionButton } from './buttons.tsx'
 import { Door } from './head.tsx'
 import { FollowUpPanel } from './follow-ups.tsx'
@@ -95,6 +95,9 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
           <button type="button" onClick={onTable}>
             {t('more.table')}
           </button>
+        )}
+        {isOpen && isChair(state) && !poll && !state.sitting?.isAdjourned && !state.details.typedUpBy && (
+          <ActionButton action={adjourning} state={state} onChange={() => onOpen(null)} look="" />
         )}
         {isOpen && isChair(state) && !poll && (
           <button type="button" onClick={onFinish}>

@@ -59,7 +59,7 @@ export type Local = {
 }
 
 export type Phase =
-  | { type: 'prepare' | 'arrival' | 'between' | 'end' | 'finished' }
+  | { type: 'prepare' | 'arrival' | 'between' | 'adjourned' | 'end' | 'finished' }
   | { type: 'item' | 'amendment' | 'picked'; item: Item }
   | { type: 'nominations'; item: Item; seats: number | null }
   | { type: 'amending'; item: Item; amending: Amending }
@@ -144,6 +144,7 @@ export function phaseOf(state: State, given: Local): Phase {
   if (meeting?.state !== 'open') return { type: 'finished' }
   if (poll) return { type: 'voting', poll }
   if (state.result && isTieOpen(state)) return { type: 'result', result: state.result }
+  if (state.sitting?.isAdjourned) return { type: isEnding ? 'end' : 'adjourned' }
   const [item, picked] = [itemNow(agenda), itemWith(agenda, local.picked)]
   if (picked && picked !== item) return { type: 'picked', item: picked }
   if (isEnding) return { type: 'end' }

@@ -47,6 +47,13 @@ export function Now({ state, open }: NowProps): JSX.Element {
   }, [meeting?.state, item?.id, result?.id, isTurn])
   if (meeting?.state === 'pending') return <Before state={state} open={open} />
   if (meeting?.state !== 'open') return <Closing state={state} />
+  if (state.sitting?.isAdjourned)
+    return (
+      <section class="step">
+        <Title>{t('sitting.adjourned')}</Title>
+        <p>{t('sitting.later')}</p>
+      </section>
+    )
   if (floor && isTurn) return <Turn state={state} open={open} floor={floor} item={item} />
   if (result && result.id !== closed)
     return <Decided state={state} open={open} result={result} item={item} onClose={() => close(result.id)} />

@@ -1,0 +1,32 @@
+import type { Census } from '../../assembly/data.ts'
+import type { Adjournment } from '../../minutes/facts.ts'
+import { isQuorate } from '../../voting/census.ts'
+import { capitalised } from '../warnings/sentences.ts'
+import { type Block, closing, lines } from './block.ts'
+import { censusText } from './census.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+function attendanceText(census: Census, t: MinutesTexts): string {
+  const isNeeded = census.needed > 0 || census.shares?.quorum !== undefined
+  const standing = isQuorate(census) ? 'met' : census.quorate ? 'held' : 'missed'
+  return t('sitting.attendance', { census: censusText(census, t), quorum: isNeeded ? standing : 'none' })
+}
+
+/** A sitting on another day begins with that day as its heading. */
+export function breakBlocks(adjournment: Adjournment, { t, times }: Wording): Block[] {
+  const { at, resumed, attendance } = adjournment
+  const isOvernight = resumed !== undefined && times.day(resumed) !== times.day(at) && !times.areOfTyping
+  const when = times.areOfTyping ? 'never' : isOvernight ? 'day' : 'time'
+  const adjourned = t('sitting.adjourned', { when, day: times.date(at), time: times.short(at, at) })
+  if (!resumed) return closing([adjourned])
+  const sitting = [
+    t('sitting.resumed', { when, time: times.short(resumed, resumed) }),
+    ...(attendance ? [attendanceText(attendance, t)] : []),
+  ].join(' ')
+  if (!isOvernight) return closing([`${adjourned} ${sitting}`])
+  return [
+    ...closing([adjourned]),
+    { type: 'item', number: '', title: capitalised(times.day(resumed)) },
+    ...lines([sitting]),
+  ]
+}

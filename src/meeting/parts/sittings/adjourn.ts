@@ -1,0 +1,44 @@
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import type { Millis } from '../../../hub/telling.ts'
+import { both, type Change } from '../../model/change.ts'
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import { changeIn } from '../../model/part.ts'
+import { refuse } from '../../model/rejections.ts'
+import { type Attendee, type InAssembly, isAdjourned } from '../../model/view.ts'
+import { stopAwaiting } from '../../voting/sleepers.ts'
+import { isTypedUp } from '../details/typed-up.ts'
+import { floor } from '../floor/floor.ts'
+import { checkOut } from '../hall/door.ts'
+import type { SittingsTypes } from './types.ts'
+
+/** A change that is stored as it is applied. */
+export const stored = (write: SittingsTypes['write'], ...lines: SystemLine[]): Change =>
+  changeIn('sittings', lines, write, write)
+
+export const together = (...changes: (Change | null)[]): Change =>
+  changes.filter((one) => one !== null).reduce(both)
+
+function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Change | null {
+  const ended = floor.decide(meeting, by, { type: 'endSpeech' }, now)
+  return isRejection(ended) ? null : ended
+}
+
+export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
+  if (isAdjourned(meeting)) return refuse('adjourned')
+  if (meeting.poll) return refuse('pollUnderWay')
+  if (isTypedUp(meeting)) return refuse('noBreakInTyping')
+  return together(
+    stored({ type: 'adjourned' }, systemLine('adjourned', { by: by.name })),
+    checkOut(meeting, meeting.assembly.parts.hall.keys()),
+    endSpeech(meeting, by, now),
+  )
+}
+
+/** No vote waits for a phone that was locked before the new sitting. */
+export function resume(meeting: InAssembly, by: Attendee): Change | Rejection {
+  if (!isAdjourned(meeting)) return refuse('notAdjourned')
+  return together(
+    stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
+    stopAwaiting(meeting, meeting.departed.keys()),
+  )
+}

@@ -1,0 +1,2 @@
+/** The event `sitting`. */
+export type SittingData = { isAdjourned: boolean }

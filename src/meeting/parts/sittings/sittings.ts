@@ -1,0 +1,84 @@
+import type { Millis } from '../../../hub/telling.ts'
+import type { Census, PartEvent } from '../../assembly/data.ts'
+import type { Due, Part } from '../../model/part.ts'
+import { refuse } from '../../model/rejections.ts'
+import { type InAssembly, isAdjourned } from '../../model/view.ts'
+import { adjourn, resume, stored } from './adjourn.ts'
+import type { SittingsTypes } from './types.ts'
+
+const takingPart = ({ present, represented }: Census): number => present + represented
+
+/** Fewer people may have more shares, so a quorum ranks above any number without one. */
+const isHigher = (census: Census, known: Census): boolean =>
+  census.quorate === known.quorate ? takingPart(census) > takingPart(known) : census.quorate
+
+/** People arrive after the resumption too, so the minutes have a sitting's highest attendance. */
+function attendanceDue({ assembly: { census, parts } }: InAssembly): Due | null {
+  const { adjournments, attendance } = parts.sittings
+  if (adjournments === 0 || !census || (attendance && !isHigher(census, attendance))) return null
+  return { at: -Infinity, change: () => stored({ type: 'attended', attendance: census }) }
+}
+
+function applyOwn({ assembly }: InAssembly, fact: SittingsTypes['fact'], now: Millis): void {
+  const state = assembly.parts.sittings
+  switch (fact.type) {
+    case 'adjourned':
+      state.adjournments++
+      state.adjournedAt = now
+      state.attendance = null
+      return
+    case 'resumed':
+      state.adjournedAt = null
+      return
+    case 'attended':
+      state.attendance = fact.attendance
+  }
+}
+
+/** Turns a time into its age, and an age into its time. */
+const before = (now: Millis, time: Millis | null): Millis | null => (time === null ? null : now - time)
+
+const eventOf = (meeting: InAssembly): PartEvent => ({
+  type: 'sitting',
+  data: { isAdjourned: isAdjourned(meeting) },
+})
+
+const firstSitting: SittingsTypes['stored'] = { adjournments: 0, attendance: null, adjournedAgoMs: null }
+
+/** The breaks of a meeting. It stays open during one, and its attendance starts anew. */
+export const sittings: Part<'sittings'> = {
+  commands: {
+    adjourn: { for: 'chair', read: () => ({ type: 'adjourn' }) },
+    resume: { for: 'chair', read: () => ({ type: 'resume' }) },
+  },
+  decide(meeting, by, command, now) {
+    if (meeting.state !== 'open') return refuse('notOpen')
+    switch (command.type) {
+      case 'adjourn':
+        return adjourn(meeting, by, now)
+      case 'resume':
+        return resume(meeting, by)
+    }
+  },
+  build({ adjournedAgoMs, ...rest } = firstSitting, now) {
+    return { ...rest, adjournedAt: before(now, adjournedAgoMs) }
+  },
+  pack({ adjournedAt, ...rest }, now) {
+    return { ...rest, adjournedAgoMs: before(now, adjournedAt) }
+  },
+  apply(meeting, whole, now) {
+    if (whole.type === 'part' && whole.part === 'sittings') applyOwn(meeting, whole.fact, now)
+  },
+  due(meeting) {
+    if (meeting.state !== 'open') return null
+    return isAdjourned(meeting) ? null : attendanceDue(meeting)
+  },
+  tell(meeting, whole) {
+    if (whole.type !== 'part' || whole.part !== 'sittings' || whole.fact.type === 'attended') return []
+    return [{ to: 'everyone', event: eventOf(meeting) }]
+  },
+  greet(meeting) {
+    const events = meeting.assembly.parts.sittings.adjournments > 0 ? [eventOf(meeting)] : []
+    return () => events
+  },
+}

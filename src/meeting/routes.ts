@@ -30,6 +30,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
         const wantsNewestFirst = first === '0' && c.req.query('history') === 'newest'
         const wantsBrief = c.req.query('crowd') === 'brief'
         const wantsChanges = c.req.query('amendments') === 'changes'
+        const entry = (['opened', 'reconnected'] as const).find((one) => one === c.req.query('page'))
         return (socket) => {
           const client = new Client(socket, deps, {
             screenKey: screen ? key : '',
@@ -38,6 +39,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
             wantsNewestFirst,
             wantsBrief,
             wantsChanges,
+            entry,
           })
           const serving = hub()
           if (serving) serving.join({ client, meeting: toId(meeting), key, first: toId(first) })

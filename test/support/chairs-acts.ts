@@ -138,4 +138,5 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   convened: plain('convened'),
   adjourn: plain('adjourn'),
   resume: plain('resume'),
+  back: plain('back'),
 }

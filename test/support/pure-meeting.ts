@@ -54,9 +54,9 @@ export class PureMeeting {
     return this.#told.get(`${to} ${type}`)
   }
 
-  come(member: number): void {
+  come(member: number, entry?: 'opened' | 'reconnected'): void {
     const credential = credentialOf(attendeeOf(member), { state: this.view.state })
-    this.run({ type: 'join', subscriber: 100 + member, first: 0, remote: '', gone: false, credential })
+    this.run({ type: 'join', subscriber: 100 + member, first: 0, entry, remote: '', gone: false, credential })
   }
 
   /** A connection ends. One that is lost stays so for longer than the grace period. */

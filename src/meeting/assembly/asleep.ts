@@ -6,6 +6,7 @@ import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
 import type { MissingPersons } from './data.ts'
 import { personRows } from './missing.ts'
 import { unsureQuorum } from './unsure-quorum.ts'
+import { peopleIn, standingOf } from '../voting/census.ts'
 import { lostVoters, proxiesOf } from '../voting/sleepers.ts'
 
 // A page says when it is hidden, so that the chair can call its member. That decides nothing and is not stored: it
@@ -21,7 +22,7 @@ type Named = { id: MemberId; name: string }
 type Listed = { count: number; people: Named[] }
 
 /**
- * The attendees whose pages are asleep. `lost` has the voters who have lost the connection, and are not checked in.
+ * The attendees whose pages are asleep. `lost` has the voters who have lost the connection or are not back, and are not checked in.
  * `unsure` has those of them on whom the quorum depends just after a secret count.
  */
 export type Asleep = Listed & { lost?: Listed & { persons: MissingPersons }; unsure?: Listed }
@@ -42,8 +43,9 @@ const listed = (people: readonly Named[]): Listed => ({
 export function asleepIn(meeting: Meeting, clients: Iterable<Sleeper>): Asleep {
   if (hidesConnections(meeting)) return listed([])
   const { attendees, departed } = meeting
+  const people = peopleIn(meeting)
   const hidden = Array.from(clients).flatMap(({ member, isAsleep, isScreen }) =>
-    isAsleep && !isScreen ? (attendees.get(member) ?? []) : [],
+    isAsleep && !isScreen && standingOf(people, member) === 'present' ? (attendees.get(member) ?? []) : [],
   )
   const lost = lostVoters(meeting).flatMap((id) => departed.get(id) ?? attendees.get(id) ?? [])
   // A vote on devices has its own list of the missing.

@@ -4,6 +4,7 @@ import type { Meeting } from '../model/view.ts'
 import type { Connection, MissingData, MissingPerson, MissingPersons } from './data.ts'
 import { isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
 import { isSleeper, rightTo, sleepersFor } from '../voting/right.ts'
+import { hasArrived } from '../voting/census.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
@@ -21,6 +22,7 @@ function connectionOf(meeting: Meeting, person: MemberId): Connection {
   const { assembly, attendees, poll } = meeting
   const presence = attendees.get(person)?.presence.type
   if (presence !== 'here' && assembly?.parts.hall.get(person) === 'booth') return 'booth'
+  if (attendees.get(person)?.notBack && !assembly?.parts.hall.has(person)) return 'lost'
   if (presence) return presence === 'here' ? 'here' : 'lost'
   return poll && isSleeper(meeting, person) ? 'lost' : 'left'
 }
@@ -40,9 +42,9 @@ export function missingPersons(meeting: Meeting): Map<MemberId, number> {
   return persons
 }
 
-/** Whether polls wait for somebody who has no connection, and is past their grace. Only such a person can be marked as gone. */
+/** Whether polls wait for somebody who is not back, or has no connection and is past their grace. Only such a person can be marked as gone. */
 export const mayHaveGone = (meeting: Meeting, person: MemberId): boolean =>
-  meeting.attendees.has(person)
+  hasArrived(meeting.attendees.get(person))
     ? isHeldAfterCount(meeting, person)
     : isSleeper(meeting, person) || meeting.assembly?.parts.hall.has(person) === true
 

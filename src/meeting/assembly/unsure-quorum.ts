@@ -4,6 +4,7 @@ import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { refuse } from '../model/rejections.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
+import { hasArrived } from '../voting/census.ts'
 import { votesByConnection } from '../voting/sleepers.ts'
 import { countAssembly } from './state.ts'
 
@@ -15,6 +16,7 @@ const heldVoters = (meeting: Meeting): Attendee[] =>
     .filter((id) => isHeldAfterCount(meeting, id) && votesByConnection(meeting, id))
     .sort((one, other) => one - other)
     .flatMap((id) => meeting.attendees.get(id) ?? [])
+    .filter(hasArrived)
 
 /** A copy of a meeting between two votes, as it would be if these had departed. */
 function without(meeting: Meeting, people: readonly Attendee[]): Meeting {

@@ -81,6 +81,8 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
       ...sums,
     ]
   }
+  if (fact.type === 'part' && fact.part === 'sittings' && fact.fact.type === 'back')
+    return tellVotes(meeting, [fact.fact.member, ...holdersOf([fact.fact.member])])
   if (fact.type === 'voted') {
     const concerned = fact.votes.flatMap(({ member, by = member }) => [member, by])
     return tellVotes(meeting, concerned)

@@ -1,10 +1,19 @@
 import { nodeOf } from '../../edge/sockets/connection-id.ts'
 import { type DisconnectWord, disconnects } from '../model/disconnects.ts'
 import { type Change, change } from '../model/change.ts'
-import type { Fact, Joined } from '../model/facts.ts'
-import { type LineDraft, systemLine } from '../model/lines.ts'
-import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
-import { depart, leftLine } from '../model/departure.ts'
+import type { Fact, Joined, PageEntry } from '../model/facts.ts'
+import type { LineDraft } from '../model/lines.ts'
+import {
+  type Attendee,
+  isAdjourned,
+  type Meeting,
+  type MeetingState,
+  type NotBack,
+  type Person,
+  subscriberOf,
+} from '../model/view.ts'
+import { depart, joinedLine, leftLine } from '../model/departure.ts'
+import { isOrganiser as isOfOrganiser } from '../../secretariat/organiser-id.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isTypedUp } from '../parts/details/typed-up.ts'
 import { hidesConnections } from '../parts/ballot/hidden-connections.ts'
@@ -35,7 +44,7 @@ export type Credential = Person & {
 }
 
 /** A joining connection. `first` is the highest line id that its page has; 0 for a fresh page. */
-export type JoiningConnection = Readonly<{ subscriber: number; first: number }>
+export type JoiningConnection = Readonly<{ subscriber: number; first: number; entry?: PageEntry | undefined }>
 
 /**
  * Whether an attendee is only reconnecting: they were away, or their page continues at another node. That page has lost
@@ -88,12 +97,25 @@ export function screenRefusal(
 /** Somebody who may join, and their connection. */
 export type Joining = JoiningConnection & { credential: Credential; remote: string }
 
+/** After an adjournment a page is an arrival only if it is opened, and once the meeting is resumed. Any other client is one. */
+export function notBackOnJoin(meeting: Meeting, { credential: { id }, entry }: Joining): NotBack | undefined {
+  const before = meeting.attendees.get(id)
+  // The time of an arrival is stored, and could date a ballot.
+  if (before && hidesConnections(meeting)) return before.notBack
+  if (entry === undefined || isOfOrganiser(id)) return undefined
+  const wasNotBack = (before ?? meeting.departed.get(id))?.notBack !== undefined
+  return isAdjourned(meeting) || (wasNotBack && entry === 'reconnected') ? 'awaited' : undefined
+}
+
 /** The change for these joins, which must be of distinct members. */
 export function join(meeting: Meeting, joining: readonly Joining[]): Change {
   const lines: LineDraft[] = []
   const attend: number[] = []
   const people: Joined[] = []
-  for (const { credential, subscriber, first, remote } of joining) {
+  const afterBreak: Record<'notBack' | 'back', number[]> = { notBack: [], back: [] }
+  for (const one of joining) {
+    const { credential, subscriber, first, remote, entry } = one
+    const notBack = notBackOnJoin(meeting, one)
     const { id, name, color, admin, proxyName, key, allowRejoin } = credential
     const before = meeting.attendees.get(id)
     const known = before ? subscriberOf(before) : null
@@ -121,16 +143,20 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
       subscriber,
       previous,
       arrival,
+      ...(entry && { entry }),
+      ...(notBack && { notBack }),
     })
-    const verb = arrival === 'joined' ? 'joined' : 'rejoined'
     if (arrival !== 'returned')
-      lines.push(
-        proxyName ? systemLine(`${verb}ByProxy`, { name, proxy: proxyName }) : systemLine(verb, { name }),
-      )
+      lines.push(joinedLine(arrival === 'joined' ? 'joined' : 'rejoined', credential))
     // A returning member's attendance is already stored, unless the site has cleared their allowrejoin.
-    if (arrival !== 'returned' || !allowRejoin) attend.push(id)
+    const isStored = arrival === 'returned' && allowRejoin
+    if (!isStored) attend.push(id)
+    const former = (before ?? meeting.departed.get(id))?.notBack
+    if (notBack && (!isStored || notBack !== former)) afterBreak.notBack.push(id)
+    if (former && !notBack) afterBreak.back.push(id)
   }
-  return change({ lines, attend }, { type: 'joined', people })
+  const hasNews = afterBreak.notBack.length + afterBreak.back.length > 0
+  return change({ lines, attend, ...(hasNews && afterBreak) }, { type: 'joined', people })
 }
 
 /** A connection that has ended, and how. `stays` is set if a secret vote keeps its member, even without a grace time. */

@@ -18,6 +18,7 @@ import {
   type Ended,
   endConnections,
   join,
+  notBackOnJoin,
   refusal,
   fallbackFacts,
   screenRefusal,
@@ -212,11 +213,13 @@ function decideJoins(
   const listed = change({ lines: [] }, ...waitInLobby(meeting, waiting))
   if (joining.length === 0) return decisionOf(listed, run.length, answers)
   const joined = both(join(meeting, joining), listed)
+  const onlyLooksIn = (job: JoinJob): boolean =>
+    isAdjourned(meeting) ||
+    notBackOnJoin(meeting, job) !== undefined ||
+    (meeting.state === 'pending' && job.credential.startsInMs > arrivingMs)
   const revoked = revokeOnJoin(
     meeting,
-    joining.flatMap(({ credential: { id, startsInMs } }) =>
-      isAdjourned(meeting) || (meeting.state === 'pending' && startsInMs > arrivingMs) ? [] : id,
-    ),
+    joining.flatMap((job) => (onlyLooksIn(job) ? [] : job.credential.id)),
   )
   return decisionOf(revoked ? both(joined, revoked) : joined, run.length, answers)
 }

@@ -8,6 +8,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting, Person } from '../model/view.ts'
 import { checkOut } from '../parts/hall/door.ts'
+import { hasArrived } from '../voting/census.ts'
 import { nameIn } from '../voting/names.ts'
 import { awaitedSleepers, lostVoters, sleepingVoters, stopAwaiting } from '../voting/sleepers.ts'
 
@@ -33,7 +34,10 @@ function markGone(
     acts: members.map((member) => ({ kind: 'markedGone', member })),
   })
   // The order in which they went could be that of their ballots.
-  const held = members.toSorted((one, other) => one - other).flatMap((id) => meeting.attendees.get(id) ?? [])
+  const held = members
+    .toSorted((one, other) => one - other)
+    .flatMap((id) => meeting.attendees.get(id) ?? [])
+    .filter(hasArrived)
   const departed = depart(
     held.map((attendee) => ({ attendee, told: null, lost: false })),
     held.map(leftLine),

@@ -6,6 +6,7 @@ import {
   isInAssembly,
   type Meeting,
   type MeetingState,
+  type NotBack,
   type Person,
   type Presence,
   rememberedMs,
@@ -44,6 +45,7 @@ export type StoredMeeting = {
     proxyName: string | null
     present: boolean
     asleepMs?: number
+    notBack?: NotBack
   })[]
   banned: MemberId[]
   poll: PackedPoll | null
@@ -122,6 +124,7 @@ export function buildView(
       proxyName,
       ...person,
       ...(known?.ownMember !== undefined && { ownMember: known.ownMember }),
+      ...(known?.isPage && { isPage: true }),
       key: known?.key ?? null,
       remote,
       // The grace time starts now: nobody could reconnect while the database was down.
@@ -154,8 +157,11 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   if (isInAssembly(meeting)) applyToParts(meeting, fact, now)
   if (fact.type === 'part' && fact.part === 'hall')
     countAssembly(meeting, now, fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added)
-  if (fact.type === 'part' && fact.part === 'sittings' && fact.fact.type !== 'attended')
-    countAssembly(meeting, now)
+  if (fact.type !== 'part' || fact.part !== 'sittings') return
+  if (fact.fact.type === 'back') {
+    lookAt(meeting, [fact.fact.member])
+    countAssembly(meeting, now, [fact.fact.member])
+  } else if (fact.fact.type !== 'attended') countAssembly(meeting, now)
 }
 
 function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
@@ -169,7 +175,7 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
       depart(meeting, fact.people, now)
       return countCrowd(meeting)
     case 'gone':
-      for (const member of fact.members) delete meeting.departed.get(member)?.asleepSince
+      for (const member of fact.members) stopAwaiting(meeting, member)
       return lookAt(meeting, fact.members)
     case 'banned':
       for (const member of fact.members) meeting.banned.add(member)
@@ -226,16 +232,27 @@ const membersOf = (people: readonly { member: MemberId }[]): MemberId[] => peopl
 type FactOf<Type extends Fact['type']> = Extract<Fact, { type: Type }>
 
 function join(meeting: Meeting, people: FactOf<'joined'>['people']): void {
-  for (const { subscriber, previous: _, arrival: __, ...attendee } of people) {
+  for (const { subscriber, previous: _, arrival: __, entry, ...attendee } of people) {
     const presence = { type: 'here', subscriber } as const
     // A literal that begins with a spread would give each attendee a hidden class of their own, on Node 20.
-    meeting.attendees.set(attendee.id, { presence, ...attendee, revision: ++meeting.revision })
+    meeting.attendees.set(attendee.id, {
+      presence,
+      ...attendee,
+      ...(entry && { isPage: true }),
+      revision: ++meeting.revision,
+    })
     meeting.departed.delete(attendee.id)
   }
   lookAt(
     meeting,
     people.map(({ id }) => id),
   )
+}
+
+function stopAwaiting({ attendees, departed }: Meeting, member: MemberId): void {
+  delete departed.get(member)?.asleepSince
+  const attendee = attendees.get(member)
+  if (attendee?.notBack) attendee.notBack = 'gone'
 }
 
 const awayUntil = ({ hiddenUntil = -Infinity }: Pick<Meeting, 'hiddenUntil'>, until: Millis): Presence => ({
@@ -296,7 +313,7 @@ function depart(meeting: Meeting, people: FactOf<'departed'>['people'], now: Mil
   for (const { member, lost, told } of people) {
     const attendee = meeting.attendees.get(member)
     if (!attendee) continue
-    const { id, name, color, admin, remote } = attendee
+    const { id, name, color, admin, remote, notBack } = attendee
     meeting.revision++
     meeting.attendees.delete(id)
     const why = told === disconnects.kicked && ({ wasKicked: true } as const)
@@ -307,7 +324,8 @@ function depart(meeting: Meeting, people: FactOf<'departed'>['people'], now: Mil
       admin,
       remote,
       lostAt: lost ? now : null,
-      ...(lost && { asleepSince: now }),
+      ...(lost && notBack !== 'gone' && { asleepSince: now }),
+      ...(notBack && { notBack }),
       ...why,
     })
   }

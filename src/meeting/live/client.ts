@@ -20,6 +20,7 @@ import {
   type Request,
   subprotocol,
 } from '../commands/protocol.ts'
+import type { PageEntry } from '../model/facts.ts'
 import type { Command, V1Command } from '../commands/commands.ts'
 import { refuse } from '../model/rejections.ts'
 
@@ -45,6 +46,7 @@ export type Visit = {
   wantsNewestFirst?: boolean
   wantsBrief?: boolean
   wantsChanges?: boolean
+  entry?: PageEntry | undefined
 }
 
 const maxEarlyLength = 64 * 1024
@@ -71,6 +73,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** Whether in a crowd it does without the lines that list voters and proxies. */
   readonly wantsBrief: boolean
   readonly wantsChanges: boolean
+  readonly entry: PageEntry | undefined
   /** Whether its page has said that it is hidden. */
   isAsleep = false
   behind: number | null = null
@@ -99,6 +102,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
       wantsNewestFirst = false,
       wantsBrief = false,
       wantsChanges = false,
+      entry,
     }: Visit = {},
   ) {
     this.socket = socket
@@ -109,6 +113,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.wantsNewestFirst = wantsNewestFirst && this.format === 'v1'
     this.wantsBrief = wantsBrief && this.format === 'v1'
     this.wantsChanges = wantsChanges
+    this.entry = this.format === 'v1' ? entry : undefined
     this.#deps = deps
     this.#page = this.format === 'stock' ? page : null
   }

@@ -199,6 +199,7 @@ export function joinAgain(meeting: Meeting, attendee: Attendee, subscriber: numb
     type: 'join',
     subscriber,
     first: 0,
+    ...(attendee.isPage && { entry: 'reconnected' }),
     remote,
     gone: false,
     credential: {

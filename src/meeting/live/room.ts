@@ -153,6 +153,7 @@ export class MeetingRoom implements ClientRoom {
         type: client.isScreen ? 'screen' : 'join',
         subscriber,
         first,
+        entry: client.entry,
         credential,
         remote,
         get gone() {

@@ -5,6 +5,12 @@ import { type Change, change } from './change.ts'
 
 export const leftLine = ({ name }: Person): LineDraft => systemLine('left', { name })
 
+export const joinedLine = (
+  verb: 'joined' | 'rejoined',
+  { name, proxyName }: Pick<Attendee, 'name' | 'proxyName'>,
+): LineDraft =>
+  proxyName ? systemLine(`${verb}ByProxy`, { name, proxy: proxyName }) : systemLine(verb, { name })
+
 /** A departing attendee, and the disconnect message that they get. */
 export type Departing = { attendee: Attendee; told: DisconnectWord | null; lost: boolean }
 

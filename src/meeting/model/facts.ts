@@ -7,10 +7,13 @@ import type { DisconnectWord } from './disconnects.ts'
 import type { PartFact } from './parts.ts'
 import type { PollEnding, PackedPoll } from './poll.ts'
 import type { Countersigned, InUrn, Paper, Teller } from './secret.ts'
-import type { MeetingState, Person } from './view.ts'
+import type { MeetingState, NotBack, Person } from './view.ts'
 
 /** 'joined' and 'rejoined' were not in the list; 'returned' was away, 'tookOver' was connected elsewhere. */
 export type Arrival = 'joined' | 'rejoined' | 'returned' | 'tookOver'
+
+/** What a page says of its connection: whether a person has opened it, or it has reconnected by itself. */
+export type PageEntry = 'opened' | 'reconnected'
 
 /** A member joining on the connection `subscriber`, which replaces `previous`. */
 export type Joined = Person & {
@@ -24,6 +27,8 @@ export type Joined = Person & {
   subscriber: number
   previous: number | null
   arrival: Arrival
+  entry?: PageEntry
+  notBack?: NotBack
 }
 
 /** Identifies a member's command, so that resending it does not run it twice. */

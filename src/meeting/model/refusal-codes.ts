@@ -226,7 +226,10 @@ export const refusalCodes = {
     '`newpoll` within 90 seconds of a secret count: wait for them, or send `gone`',
     { label: 'The quorum depends on people who are not connected' },
   ),
-  adjourned: forPeople('The meeting is adjourned', '`newpoll`, `census` or `adjourn`: send `resume` first'),
+  adjourned: forPeople(
+    'The meeting is adjourned',
+    '`newpoll`, `census`, `back` or `adjourn`: send `resume` first',
+  ),
   notAdjourned: forPeople('The meeting is not adjourned', '`resume`'),
   noBreakInTyping: forPeople('A meeting that is typed up cannot be adjourned', '`adjourn`'),
   noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),

@@ -49,6 +49,12 @@ export type Person = { id: MemberId; name: string; color: string }
 /** Where an attendee is: connected by a subscriber, or away for less than the grace time. */
 export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; until: Millis }
 
+/**
+ * Marks somebody who has not arrived since an adjournment. A page that was left open says nothing of where its member is, so
+ * it makes nobody present. Votes wait for them, until a chair marks them as `gone`.
+ */
+export type NotBack = 'awaited' | 'gone'
+
 /** Somebody who is in the meeting. */
 export type Attendee = Person & {
   admin: boolean
@@ -60,6 +66,9 @@ export type Attendee = Person & {
   key: string | null
   remote: string
   presence: Presence
+  /** Set if their client can ask whether they are back. It is unknown after a restart, until they reconnect. */
+  isPage?: true
+  notBack?: NotBack
   /** The meeting's revision at which they joined. */
   revision: number
 }
@@ -75,6 +84,7 @@ export type Departed = Person & {
   wasKicked?: true
   /** Set while questions wait for them. Unlike `lostAt`, this is stored, and a chair can end it. */
   asleepSince?: Millis
+  notBack?: NotBack
 }
 
 /** This process's view of one meeting. Only `apply` changes it. */

@@ -99,6 +99,9 @@ export type Write = {
   depart?: MemberId[]
   /** Those who have departed, now or earlier, and whom no question has to wait for. */
   gone?: MemberId[]
+  /** Those who do not count as present after an adjournment, even if they `attend`, and those who do so again. */
+  notBack?: MemberId[]
+  back?: MemberId[]
   ban?: { member: MemberId; by: MemberId }
   openPoll?: Omit<PollDraft, 'assembly'> & { by: MemberId; assembly?: Put }
   /** `isSecret` is set for a secret vote, which has an urn. */

@@ -14,7 +14,7 @@ import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import type { HeldVotes } from '../model/advance.ts'
 import type { Elector, PackedQuestion, Put } from '../model/question.ts'
-import type { AssemblyWrite, MandateWrite } from '../model/writes.ts'
+import type { AssemblyWrite, MandateWrite, Write } from '../model/writes.ts'
 import { storedAdvance } from './advance.ts'
 import { forgetOpening } from './opening.ts'
 import { storeRollChange } from './roll-change.ts'
@@ -272,8 +272,11 @@ async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<Pa
 export async function writeStays(
   tx: ISql,
   meeting: number,
-  { attend = [], depart = [] }: { attend?: MemberId[]; depart?: MemberId[] },
+  write: Pick<Write, 'attend' | 'depart' | 'notBack' | 'back'>,
 ): Promise<void> {
+  const notBack = new Set(write.notBack)
+  const depart = [...(write.depart ?? []), ...notBack]
+  const attend = [...(write.attend ?? []).filter((member) => !notBack.has(member)), ...(write.back ?? [])]
   if (depart.length > 0)
     await tx`
       update plenum.stay set went = now()

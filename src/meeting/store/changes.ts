@@ -55,6 +55,7 @@ export async function writeChanges(
     isAssembly && mayTouchAdvance(write)
       ? await guardAdvance(tx, meeting, isKnown, act)
       : { result: await act(), hasNews: false }
+  if (write.notBack ?? write.back) await markNotBack(tx, meeting, write)
   if (write.putNote) await writeItemActs(tx, meeting, [write.putNote])
   if (write.putBy !== undefined) await compareWithOpened(tx, meeting, write)
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
@@ -140,6 +141,18 @@ async function markGone(tx: TransactionSql, meeting: number, members: MemberId[]
   await tx`
     update plenum.attendance set is_gone = true
     where meeting_id = ${meeting} and member_id = any(${members}::bigint[])`
+}
+
+/** This follows `insertAttendance`, which may have to make the row. Whoever is connected is awaited anew. */
+async function markNotBack(
+  tx: TransactionSql,
+  meeting: number,
+  { notBack = [], back = [] }: Write,
+): Promise<void> {
+  await tx`
+    update plenum.attendance
+    set is_not_back = member_id <> all(${back}::bigint[]), is_gone = is_gone and left_at is not null
+    where meeting_id = ${meeting} and member_id = any(${[...notBack, ...back]}::bigint[])`
 }
 
 async function insertBan(

@@ -96,6 +96,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
     select m.name, m.state, l.id last_id, l.t::text last_time, l.is_begun,
       (select json_agg(json_build_object('id', a.member_id, 'name', p.fullname, 'present', a.left_at is null,
           'asleepMs', case when not a.is_gone then extract(epoch from now() - a.left_at) * 1000 end,
+          'notBack', case when a.is_not_back then case when a.is_gone then 'gone' else 'awaited' end end,
           'color', coalesce(k.id, a.member_id) % 10 || '', 'proxyName', k.proxyname,
           'admin', exists (select from ${chairsWithDesk(sql)} d
             where d.meeting_id = m.id and d.member_id = a.member_id)) order by a.entered_at, a.member_id)
@@ -147,9 +148,10 @@ export async function readVoidVotes(sql: ISql, meeting: number): Promise<PollRes
 const fromRow = (row: MeetingRow): StoredMeeting => ({
   name: withoutDirections(row.name),
   state: stateOf(row.state),
-  attendance: (row.attendance ?? []).map(({ name, proxyName, asleepMs = null, ...person }) => ({
+  attendance: (row.attendance ?? []).map(({ name, proxyName, asleepMs = null, notBack, ...person }) => ({
     ...person,
     ...(asleepMs !== null && { asleepMs }),
+    ...(notBack && { notBack }),
     name: withoutDirections(name),
     ...(isOrganiser(person.id) && { isOrganiser: true, admin: true }),
     proxyName: proxyName && withoutDirections(proxyName),

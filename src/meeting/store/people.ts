@@ -18,7 +18,7 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
       left join plenum.roll r on r.meeting_id = k.meeting_id and r.member_id = k.member_id
     where k.meeting_id = ${meeting}
       and not exists (select from plenum.attendance a
-        where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null)
+        where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null and not a.is_not_back)
       and not exists (select from plenum.check_in c
         where c.meeting_id = k.meeting_id and c.member_id = k.member_id and c.went is null)
       and not ${isBanned(sql)}

@@ -8,7 +8,7 @@ export { countedIn, isQuorate } from './needed.ts'
 
 /** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
 export type People = Readonly<{
-  attendees: ReadonlyMap<MemberId, Pick<Attendee, 'proxyName'>>
+  attendees: ReadonlyMap<MemberId, Pick<Attendee, 'proxyName' | 'notBack'>>
   mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>
   barred?: readonly MemberId[]
   /** Whoever is checked in is present, with or without a connection. */
@@ -29,6 +29,10 @@ export const peopleIn = (
   late: question?.hall?.late,
 })
 
+/** Whether somebody's connection makes them present. */
+export const hasArrived = (attendee: Pick<Attendee, 'notBack'> | undefined): boolean =>
+  attendee !== undefined && attendee.notBack === undefined
+
 export const isCheckedIn = ({ hall, late }: People, person: MemberId): boolean =>
   hall?.has(person) === true && !late?.includes(person)
 
@@ -38,10 +42,11 @@ export const isCheckedIn = ({ hall, late }: People, person: MemberId): boolean =
  */
 export function standingOf(people: People, member: MemberId): 'present' | MemberId | null {
   const { attendees, mandates, barred = [] } = people
-  if (attendees.has(member) || isCheckedIn(people, member)) return 'present'
+  if (hasArrived(attendees.get(member)) || isCheckedIn(people, member)) return 'present'
   const mandate = mandates.get(member)
   const holder = mandate && attendees.get(mandate.holder)
-  const isHere = mandate && (isCheckedIn(people, mandate.holder) || (holder && !holder.proxyName))
+  const isHere =
+    mandate && (isCheckedIn(people, mandate.holder) || (hasArrived(holder) && !holder?.proxyName))
   return isHere && !barred.includes(mandate.holder) ? mandate.holder : null
 }
 

@@ -8,7 +8,7 @@ import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import { representedBy } from './census.ts'
+import { hasArrived, representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { type Entitlements, findFew, isEntitled } from './roll.ts'
@@ -202,9 +202,9 @@ export function changeMandate(
 export function revokeOnJoin(meeting: Meeting, joining: readonly MemberId[]): Change | null {
   const { assembly, attendees } = meeting
   if (assembly?.rules.mandates.presence !== 'revokes') return null
-  const hasArrived = (member: MemberId): boolean => attendees.has(member) && !isAdjourned(meeting)
+  const wasThere = (member: MemberId): boolean => hasArrived(attendees.get(member)) && !isAdjourned(meeting)
   const ended = joining.flatMap((member) =>
-    hasArrived(member) ? [] : (assembly.mandates.get(member) ?? assembly.resting.get(member) ?? []),
+    wasThere(member) ? [] : (assembly.mandates.get(member) ?? assembly.resting.get(member) ?? []),
   )
   if (ended.length === 0) return null
   return changeOf(

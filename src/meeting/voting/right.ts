@@ -53,7 +53,7 @@ export function rightTo(
   const by = entry?.by ?? null
   if (poll.kind === 'plain') {
     if (isOrganiser(member)) return { state: 'none', voter: null, by }
-    const voter = view.attendees.has(member) ? member : null
+    const voter = view.attendees.has(member) && standingOf(people, member) === 'present' ? member : null
     const ifAway = isSleeper(view, member) ? 'cutOff' : 'none'
     return { state: entry ? 'cast' : voter === null ? ifAway : 'open', voter, by }
   }
@@ -154,9 +154,10 @@ function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: Pe
 const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
   (departed.get(member)?.lostAt ?? null) !== null && !banned.has(member)
 
-/** Whether somebody has lost the connection, and has not been marked as gone since. */
-export const isSleeper = ({ departed, banned }: Attendance, person: MemberId): boolean =>
-  departed.get(person)?.asleepSince !== undefined && !banned.has(person)
+/** Whether somebody has lost the connection or has yet to say that they are back, and has not been marked as gone. */
+export const isSleeper = ({ attendees, departed, banned }: Attendance, person: MemberId): boolean =>
+  (departed.get(person)?.asleepSince !== undefined || attendees.get(person)?.notBack === 'awaited') &&
+  !banned.has(person)
 
 /** Whether the poll waits for this vote. */
 export const isAwaited = ({ state }: Right): boolean =>

@@ -7,7 +7,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
 import { arrivingMs } from '../model/arriving.ts'
-import { peopleIn, standingOf } from './census.ts'
+import { hasArrived, peopleIn, standingOf } from './census.ts'
 import { isSleeper, sleepersFor } from './right.ts'
 import { isEntitled } from './roll.ts'
 
@@ -38,12 +38,16 @@ export function votesByConnection(meeting: Meeting, person: MemberId): boolean {
 
 /** The sleepers who would not count as present if a question were put now. */
 export const sleepingVoters = (meeting: Meeting): MemberId[] =>
-  Array.from(meeting.departed.keys()).filter((id) => isSleeper(meeting, id) && votesByConnection(meeting, id))
+  [...meeting.departed.keys(), ...meeting.attendees.keys()].filter(
+    (id) => isSleeper(meeting, id) && votesByConnection(meeting, id),
+  )
 
 /** These, and those who may have departed by the time that the chair puts the question. */
 export const lostVoters = (meeting: Meeting): MemberId[] => [
   ...sleepingVoters(meeting),
-  ...Array.from(meeting.awaited.away).filter((person) => votesByConnection(meeting, person)),
+  ...Array.from(meeting.awaited.away).filter(
+    (person) => hasArrived(meeting.attendees.get(person)) && votesByConnection(meeting, person),
+  ),
 ]
 
 /** At the opening, those who looked at the page long ago are no sleepers, nor are those whose proxy's holder is here. */

@@ -15,6 +15,7 @@ import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
 import { invitedTo, nameIn, newcomersTo } from '../../voting/names.ts'
+import { hasArrived } from '../../voting/census.ts'
 import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
@@ -152,7 +153,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         id,
         name,
         way,
-        isOnline: attendees.has(id),
+        isOnline: hasArrived(attendees.get(id)),
         ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
         ...(cancelsAdvance(meeting, id) && { cancelsAdvance: true as const }),
         ...(isVoteless(roll, id) && { isVoteless: true as const }),

@@ -9,6 +9,7 @@ import { stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { floor } from '../floor/floor.ts'
 import { checkOut } from '../hall/door.ts'
+import { awaitReturn, comeBack, onPages } from './return.ts'
 import type { SittingsTypes } from './types.ts'
 
 /** A change that is stored as it is applied. */
@@ -30,6 +31,7 @@ export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change 
   return together(
     stored({ type: 'adjourned' }, systemLine('adjourned', { by: by.name })),
     checkOut(meeting, meeting.assembly.parts.hall.keys()),
+    awaitReturn(onPages(meeting)),
     endSpeech(meeting, by, now),
   )
 }
@@ -38,6 +40,7 @@ export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change 
 export function resume(meeting: InAssembly, by: Attendee): Change | Rejection {
   if (!isAdjourned(meeting)) return refuse('notAdjourned')
   return together(
+    comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
     stopAwaiting(meeting, meeting.departed.keys()),
   )

@@ -1,2 +1,2 @@
-/** The event `sitting`. */
-export type SittingData = { isAdjourned: boolean }
+/** The event `sitting`. `isAsked`: its recipient counts as present only after `back`. */
+export type SittingData = { isAdjourned: boolean; isAsked?: true }

@@ -1,9 +1,11 @@
 import type { Millis } from '../../../hub/telling.ts'
 import type { Census, PartEvent } from '../../assembly/data.ts'
-import type { Due, Part } from '../../model/part.ts'
+import type { MemberId } from '../../model/member.ts'
+import type { Due, Part, PartTelling } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
 import { type InAssembly, isAdjourned } from '../../model/view.ts'
 import { adjourn, resume, stored } from './adjourn.ts'
+import { comeBack, isAsked } from './return.ts'
 import type { SittingsTypes } from './types.ts'
 
 const takingPart = ({ present, represented }: Census): number => present + represented
@@ -19,7 +21,11 @@ function attendanceDue({ assembly: { census, parts } }: InAssembly): Due | null 
   return { at: -Infinity, change: () => stored({ type: 'attended', attendance: census }) }
 }
 
-function applyOwn({ assembly }: InAssembly, fact: SittingsTypes['fact'], now: Millis): void {
+function applyOwn(
+  { assembly, attendees, departed }: InAssembly,
+  fact: SittingsTypes['fact'],
+  now: Millis,
+): void {
   const state = assembly.parts.sittings
   switch (fact.type) {
     case 'adjourned':
@@ -32,16 +38,34 @@ function applyOwn({ assembly }: InAssembly, fact: SittingsTypes['fact'], now: Mi
       return
     case 'attended':
       state.attendance = fact.attendance
+      return
+    case 'notBack':
+      for (const member of fact.members) {
+        const person = attendees.get(member) ?? departed.get(member)
+        if (person) person.notBack = 'awaited'
+      }
+      return
+    case 'back':
+      delete attendees.get(fact.member)?.notBack
   }
 }
 
 /** Turns a time into its age, and an age into its time. */
 const before = (now: Millis, time: Millis | null): Millis | null => (time === null ? null : now - time)
 
-const eventOf = (meeting: InAssembly): PartEvent => ({
+/** A null member is a screen. */
+const eventFor = (meeting: InAssembly, member: MemberId | null): PartEvent => ({
   type: 'sitting',
-  data: { isAdjourned: isAdjourned(meeting) },
+  data: {
+    isAdjourned: isAdjourned(meeting),
+    ...(member !== null && isAsked(meeting, member) && { isAsked: true }),
+  },
 })
+
+const tellEach = (meeting: InAssembly, members: Iterable<MemberId>): PartTelling[] =>
+  Array.from(members, (member) => ({ to: [member], event: eventFor(meeting, member) }))
+
+const hasNews = ({ assembly }: InAssembly): boolean => assembly.parts.sittings.adjournments > 0
 
 const firstSitting: SittingsTypes['stored'] = { adjournments: 0, attendance: null, adjournedAgoMs: null }
 
@@ -50,6 +74,7 @@ export const sittings: Part<'sittings'> = {
   commands: {
     adjourn: { for: 'chair', read: () => ({ type: 'adjourn' }) },
     resume: { for: 'chair', read: () => ({ type: 'resume' }) },
+    back: { for: 'everybody', read: () => ({ type: 'back' }) },
   },
   decide(meeting, by, command, now) {
     if (meeting.state !== 'open') return refuse('notOpen')
@@ -58,6 +83,8 @@ export const sittings: Part<'sittings'> = {
         return adjourn(meeting, by, now)
       case 'resume':
         return resume(meeting, by)
+      case 'back':
+        return isAdjourned(meeting) ? refuse('adjourned') : comeBack(meeting, by)
     }
   },
   build({ adjournedAgoMs, ...rest } = firstSitting, now) {
@@ -74,11 +101,14 @@ export const sittings: Part<'sittings'> = {
     return isAdjourned(meeting) ? null : attendanceDue(meeting)
   },
   tell(meeting, whole) {
-    if (whole.type !== 'part' || whole.part !== 'sittings' || whole.fact.type === 'attended') return []
-    return [{ to: 'everyone', event: eventOf(meeting) }]
+    if (whole.type !== 'part' || !hasNews(meeting)) return []
+    if (whole.part === 'hall' && whole.fact.type === 'checkedIn')
+      return tellEach(meeting, [whole.fact.member])
+    if (whole.part !== 'sittings') return []
+    const { fact } = whole
+    if (fact.type === 'back') return tellEach(meeting, [fact.member])
+    if (fact.type !== 'adjourned' && fact.type !== 'resumed') return []
+    return [{ to: 'screens', event: eventFor(meeting, null) }, ...tellEach(meeting, meeting.attendees.keys())]
   },
-  greet(meeting) {
-    const events = meeting.assembly.parts.sittings.adjournments > 0 ? [eventOf(meeting)] : []
-    return () => events
-  },
+  greet: (meeting) => (member) => (hasNews(meeting) ? [eventFor(meeting, member)] : []),
 }

@@ -61,6 +61,8 @@ export class MeetingClient {
   #browsedAt = -Infinity
   /** Whether this connection has told the server that the page is asleep. */
   #isAsleep = false
+  /** After an adjournment, a page that only reconnects makes nobody present. */
+  #entry: 'opened' | 'reconnected' = 'opened'
 
   /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: DayOf) {
@@ -220,6 +222,7 @@ export class MeetingClient {
   comeBack(): void {
     this.state = { ...this.state, ...this.#stored() }
     this.#kept = this.state
+    this.#entry = 'opened'
     this.#socket.restart()
   }
 
@@ -239,7 +242,7 @@ export class MeetingClient {
     this.#isAsleep = false
     queueMicrotask(() => this.onSending?.())
     return new WebSocket(
-      `${this.#address}/${this.state.log.last}?history=newest&crowd=brief&amendments=changes`,
+      `${this.#address}/${this.state.log.last}?history=newest&crowd=brief&amendments=changes&page=${this.#entry}`,
       subprotocol,
     )
   }
@@ -280,6 +283,7 @@ export class MeetingClient {
     }
     if (state.phase.type === 'in' && this.state.phase.type !== 'in') {
       this.#socket.joined()
+      this.#entry = 'reconnected'
       this.#tokens = { left: state.limits.burst - 2, at: steadyNow() }
     }
     this.#update(state)

@@ -4,6 +4,7 @@ import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
 import { useKey, useStepBack } from '../../live/hooks.ts'
 import type { Common } from '../member/page.tsx'
+import { AreYouBack, isAskedIfBack } from '../member/back.tsx'
 import { useTalk } from '../member/talk.ts'
 import { stepsOf } from '../../forms/prepare/steps.ts'
 import { usePrepare } from '../prepare/index.ts'
@@ -158,6 +159,7 @@ export function Desk({
       />
       <main class="desk-middle">
         <div class="desk-stage" {...pane('now')}>
+          {isAskedIfBack(state) && <AreYouBack state={state} />}
           <Recounts state={state} />
           {takesDemands && <Demanded state={state} />}
           {panel !== null && (

@@ -12,6 +12,7 @@ import { FloorAnnouncer, FloorBar, hasFloor } from './floor.tsx'
 import { focusBallot, useFront, useIsToVote } from './front.ts'
 import { arrivingMs } from '../../../../meeting/model/arriving.ts'
 import { wallNow } from '../../kit/clock.ts'
+import { AreYouBack, isAskedIfBack } from './back.tsx'
 import { Notices } from './notices.tsx'
 import { Now } from './now.tsx'
 import { Awaited } from '../../kit/awaited.tsx'
@@ -57,6 +58,10 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
   }
   useStepBack(sheet ? () => open(null) : tab === 'now' ? null : () => show('now'))
   const isToVote = useIsToVote(state)
+  const isAsked = isAskedIfBack(state)
+  useLayoutEffect(() => {
+    if (isAsked) setTab('now')
+  }, [isAsked])
   useFront(state, isToVote, () => show('now'))
   const declared = state.result?.declared && state.result.id
   useLayoutEffect(() => {
@@ -82,7 +87,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
     class: 'panel',
     role: 'tabpanel',
     'aria-labelledby': `tab-${name}`,
-    hidden: tab !== name || sheet !== null,
+    hidden: tab !== name || sheet !== null || (name === 'now' && isAsked),
   })
   const toVote = (): void => {
     show('now')
@@ -111,6 +116,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
           <div role="status">
             {tab !== 'hall' && !isToVote && <CallToHall state={state} onGo={() => show('hall')} />}
           </div>
+          {isAsked && <AreYouBack state={state} />}
           {forms && <forms.LeaveIfForgotten />}
           {forms && sheet && (
             <Contained key={JSON.stringify(sheet)}>

@@ -568,8 +568,17 @@ function checkQuestion(facts, poll, said, end) {
       (told.quorate === 'true' || (Number(told.here) >= usual && (Number(told.needed) > usual || hasShares)))
     )
   }
+  const lapse = said.lastIndexOf(
+    'After a break of six hours or more, the quorum has to be reached anew',
+    start,
+  )
   const mayHold =
-    !census.class && quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
+    !census.class &&
+    quorum?.at === 'opening' &&
+    said
+      .slice(lapse + 1, start)
+      .map(censusIn)
+      .some(hadQuorum)
   need(
     [false, mayHold].some((holds) => followsRules({ ...facts.rules, ...ofClass }, census, majority, holds)),
     noQuorum,

@@ -2,6 +2,7 @@
 
 import { type Bound, boundOf, millionths, reaches } from '../../counting/shares.ts'
 import type { Census, Rules } from '../assembly/data.ts'
+import { systemLine } from '../model/lines.ts'
 import { countedIn, isQuorate } from '../voting/census.ts'
 import { rulesOfClass } from '../voting/franchise.ts'
 import { hasSharesQuorum, quorumFor, quorumOf, sharesCounted } from '../voting/needed.ts'
@@ -158,8 +159,9 @@ export function isQuorumRight(
     const hasShares = stated.shares !== undefined && (!bound || reaches(millionths(stated.shares), bound))
     return stated.quorate || (Number(stated.here) >= usual && (Number(stated.needed) > usual || hasShares))
   }
+  const lapse = texts.lastIndexOf(systemLine('quorumLapsed').text, start)
   return (
     follows(own.quorate) ||
-    (rules.quorum?.at === 'opening' && texts.slice(0, start).some(hadQuorum) && follows(true))
+    (rules.quorum?.at === 'opening' && texts.slice(lapse + 1, start).some(hadQuorum) && follows(true))
   )
 }

@@ -158,6 +158,7 @@ export const lineCodes = {
   reopened: notice('This meeting is being re-opened by {by}'),
   adjourned: notice('The meeting was adjourned by {by}'),
   resumed: notice('The meeting was resumed by {by}'),
+  quorumLapsed: notice('After a break of six hours or more, the quorum has to be reached anew'),
 
   joined: presence('Member {name} joined the meeting'),
   joinedByProxy: presence('Member {name} joined the meeting (through proxy {proxy})'),

@@ -216,6 +216,7 @@ const ofAssembly = [
   'The text of item 3 is confirmed as amended',
   'The meeting was adjourned by Ada',
   'The meeting was resumed by Ada',
+  'After a break of six hours or more, the quorum has to be reached anew',
   'The speaking time is 60 seconds from now on',
   'The speaking time has no limit from now on',
   'Question 2: item 3 is adopted by the answer "Yes"',

@@ -9,6 +9,7 @@ import { stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { floor } from '../floor/floor.ts'
 import { checkOut } from '../hall/door.ts'
+import { lapseBy } from './lapse.ts'
 import { awaitReturn, comeBack, onPages } from './return.ts'
 import type { SittingsTypes } from './types.ts'
 
@@ -37,9 +38,11 @@ export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change 
 }
 
 /** No vote waits for a phone that was locked before the new sitting. */
-export function resume(meeting: InAssembly, by: Attendee): Change | Rejection {
-  if (!isAdjourned(meeting)) return refuse('notAdjourned')
+export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
+  const { adjournedAt } = meeting.assembly.parts.sittings
+  if (adjournedAt === null) return refuse('notAdjourned')
   return together(
+    lapseBy(meeting, adjournedAt, now),
     comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
     stopAwaiting(meeting, meeting.departed.keys()),

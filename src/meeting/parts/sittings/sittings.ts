@@ -5,6 +5,7 @@ import type { Due, Part, PartTelling } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
 import { type InAssembly, isAdjourned } from '../../model/view.ts'
 import { adjourn, resume, stored } from './adjourn.ts'
+import { lapseDue } from './lapse.ts'
 import { comeBack, isAsked } from './return.ts'
 import type { SittingsTypes } from './types.ts'
 
@@ -82,7 +83,7 @@ export const sittings: Part<'sittings'> = {
       case 'adjourn':
         return adjourn(meeting, by, now)
       case 'resume':
-        return resume(meeting, by)
+        return resume(meeting, by, now)
       case 'back':
         return isAdjourned(meeting) ? refuse('adjourned') : comeBack(meeting, by)
     }
@@ -98,7 +99,8 @@ export const sittings: Part<'sittings'> = {
   },
   due(meeting) {
     if (meeting.state !== 'open') return null
-    return isAdjourned(meeting) ? null : attendanceDue(meeting)
+    const { adjournedAt } = meeting.assembly.parts.sittings
+    return adjournedAt === null ? attendanceDue(meeting) : lapseDue(meeting, adjournedAt)
   },
   tell(meeting, whole) {
     if (whole.type !== 'part' || !hasNews(meeting)) return []

@@ -14,6 +14,7 @@ import * as hall from '../src/meeting/parts/hall/protocol.ts'
 import { Admit } from '../src/meeting/parts/lobby/lobby.ts'
 import { Appoint } from '../src/meeting/parts/office/protocol.ts'
 import { WeightsFields } from '../src/meeting/parts/shares/protocol.ts'
+import { WasAdjournedFields } from '../src/meeting/parts/sittings/silence.ts'
 import { HandsFields, NoteFields } from '../src/meeting/parts/timed-notes/timed-notes.ts'
 import { VisitorFields } from '../src/meeting/parts/visitors/visitors.ts'
 import { ElectionFields, PollFields } from '../src/meeting/voting/poll-fields.ts'
@@ -51,6 +52,7 @@ const ofAssembly: Commands = {
   'newpoll (in an election)': v.pick(ElectionFields, ['answers']),
   'members, holders, nominees': v.pick(meeting.PresentFields, ['search']),
   admit: Admit,
+  wasadjourned: WasAdjournedFields,
   demandcount: DemandFields,
   minute: NoteFields,
   'minute (a show of hands)': HandsFields,

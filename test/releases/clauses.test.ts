@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Association } from '../support/association.ts'
 import { decisionsOf } from '../support/decisions.ts'
+import { sayAllStayed } from '../support/overnight.ts'
 import { RealMeeting } from '../support/real-meeting.ts'
 import { releasedDatabase } from '../support/released-database.ts'
 import { runPlenum } from '../support/server.ts'
@@ -22,6 +23,7 @@ for (const [by, terms] of [
     const { members } = await club.ok('GET', '/members')
     meeting.desk = await club.join(meeting.id, members.find(({ name }) => name === 'Ada Berg').id)
     await meeting.desk.next('agenda')
+    await sayAllStayed(meeting.desk)
     assert.deepEqual(meeting.item('Loan').outcome.verdict, 'carried')
     await meeting.hands('Pond', [2, 5, 0], terms)
     const { short, text, decisions, facts, vote } = await meeting.finish()

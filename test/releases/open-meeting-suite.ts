@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sayAllStayed } from '../support/overnight.ts'
 import { RealMeeting } from '../support/real-meeting.ts'
 import { voteFlags } from './running-votes.ts'
 import { type DumpAge, dumpsOf, leftBy, upgrade } from './saved-votes.ts'
@@ -13,6 +14,7 @@ export function testOpenMeetings(age: DumpAge): void {
       const { members } = await club.ok('GET', '/members')
       meeting.desk = await club.join(meeting.id, members.find((one) => one.name === 'Ada Berg').id)
       await meeting.desk.next('agenda')
+      await sayAllStayed(meeting.desk)
       await meeting.hands('Pond', [5, 2, 0], { purpose: 'motion' })
       const { short, facts } = await meeting.finish()
       assert.deepEqual(

@@ -139,4 +139,5 @@ export const chairsActs: Record<string, (scene: DeskScene) => object> = {
   adjourn: plain('adjourn'),
   resume: plain('resume'),
   back: plain('back'),
+  wasadjourned: () => ({ type: 'wasadjourned', yes: true }),
 }

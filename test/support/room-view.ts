@@ -39,10 +39,10 @@ async function loadView({ db: { sql } }: Association, live: Meeting): Promise<Me
   return buildView(live.id, stored, live, here, { now: 0, graceMs: 0, crowd: 0 })
 }
 
-/** All that another node would be sent of a view, less what only counts the room's own steps. */
+/** All that another node would be sent of a view, less what only counts the room's own steps or goes by its clock. */
 function comparable(view: Meeting): unknown {
   const json = JSON.stringify(meetingCodec.view(view, 0), (key, value) =>
-    ['revision', 'told'].includes(key) ? undefined : value,
+    ['revision', 'told', 'activeAgoMs'].includes(key) ? undefined : value,
   )
   return JSON.parse(json)
 }

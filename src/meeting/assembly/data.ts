@@ -19,7 +19,7 @@ import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../model/member.ts'
 import type { AgendaData } from '../parts/agenda/data.ts'
 import type { Details } from '../parts/details/data.ts'
-import type { SittingData } from '../parts/sittings/data.ts'
+import type { SilenceData, SittingData } from '../parts/sittings/data.ts'
 import type { TimedNote } from '../parts/timed-notes/data.ts'
 import type { DeclarationsData } from '../parts/declared/data.ts'
 import type { FloorData } from '../parts/floor/data.ts'
@@ -359,6 +359,7 @@ export type PartEvents = {
   lobby: LobbyData
   details: Details
   sitting: SittingData
+  silence: SilenceData
 }
 
 /**

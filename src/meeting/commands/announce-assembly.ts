@@ -222,11 +222,17 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
   }
 }
 
+/** An age differs by a little each time that it is read. Clients see only whether the meeting is adjourned. */
+function withoutAges(key: string, value: unknown): unknown {
+  if (key === 'adjournedAgoMs') return value !== null
+  return key.endsWith('AgoMs') ? undefined : value
+}
+
 /** Serializes the assembly's visible state, apart from votes. */
 export const pictureOfAssembly = (meeting: Meeting): Buffer =>
   Buffer.concat([
     mandatesFrame(mandatesIn(meeting)('all')),
-    Buffer.from(JSON.stringify(meeting.assembly ? packParts(meeting.assembly.parts, 0) : null)),
+    Buffer.from(JSON.stringify(meeting.assembly ? packParts(meeting.assembly.parts, 0) : null, withoutAges)),
   ])
 
 /** Returns a screen's initial assembly frames, which contain no names. */

@@ -70,6 +70,12 @@ const isPreparing = (command: Command | V1Command): boolean =>
   command.type === 'assembly' ||
   (command.type === 'part' && ['agenda', 'details', 'floor', 'office'].includes(command.part))
 
+function adjourns(given: PartCommand): boolean {
+  if (given.part !== 'sittings' || isRejection(given.command)) return false
+  const { command } = given
+  return command.type === 'adjourn' || (command.type === 'wasadjourned' && command.yes)
+}
+
 /**
  * Checks the attendee's permission for a command. This is the only place where commands' roles are checked.
  */
@@ -188,7 +194,7 @@ export function decide(
     case 'assembly':
       return decideAssembly(meeting, by, command.command)
     case 'part':
-      if (command.wire === 'adjourn' && isTieOpen(meeting)) return tieFirst
+      if (adjourns(command) && isTieOpen(meeting)) return tieFirst
       return isInAssembly(meeting) ? decideInPart(meeting, by, command, now) : noRules
   }
 }
@@ -252,6 +258,7 @@ function openPoll(
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
+  if (draft.assembly && meeting.assembly?.parts.sittings.doubted.length) return refuse('longSilence')
   if (isTypedUp(meeting) && !draft.assembly?.manner) return refuse('notDatedBack')
   const endedAt = endedPolls.get(draft.question)
   // No vote can be on its way to a declaration, or to hands that are entered again.

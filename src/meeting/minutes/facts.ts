@@ -137,6 +137,8 @@ export type MinutedNote = Omit<TimedNote, 'item'> & {
 /** A break, and the sitting after it. `afterItem` had been begun last, and `afterPoll` put last. */
 export type Adjournment = {
   at: Moment
+  /** The chair who has given that time afterwards. */
+  statedBy?: string
   resumed?: Moment
   /** The highest attendance of that sitting. */
   attendance?: Census

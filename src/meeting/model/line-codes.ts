@@ -158,6 +158,10 @@ export const lineCodes = {
   reopened: notice('This meeting is being re-opened by {by}'),
   adjourned: notice('The meeting was adjourned by {by}'),
   resumed: notice('The meeting was resumed by {by}'),
+  statedAdjourned: notice(
+    'Adjourned, as stated afterwards by {by}; minutes after the last business: {minutes:n}',
+  ),
+  statedStayed: notice('After six silent hours, {by} states that everybody has stayed'),
   quorumLapsed: notice('After a break of six hours or more, the quorum has to be reached anew'),
 
   joined: presence('Member {name} joined the meeting'),

@@ -231,6 +231,12 @@ export const refusalCodes = {
     '`newpoll`, `census`, `back` or `adjourn`: send `resume` first',
   ),
   notAdjourned: forPeople('The meeting is not adjourned', '`resume`'),
+  longSilence: forPeople(
+    'Nothing has happened for six hours: send wasadjourned to say whether the meeting was adjourned',
+    '`newpoll` with a `kind`, while people are checked in from before those hours ended',
+    { label: 'Nothing has happened for six hours' },
+  ),
+  noSilence: forPeople('No check-in is in doubt', '`wasadjourned`, unless the event `silence` asks for it'),
   noBreakInTyping: forPeople('A meeting that is typed up cannot be adjourned', '`adjourn`'),
   noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),
   mayNotVote: forPeople(

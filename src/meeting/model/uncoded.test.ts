@@ -217,6 +217,8 @@ const ofAssembly = [
   'The meeting was adjourned by Ada',
   'The meeting was resumed by Ada',
   'After a break of six hours or more, the quorum has to be reached anew',
+  'Adjourned, as stated afterwards by Ada; minutes after the last business: 5',
+  'After six silent hours, Ada states that everybody has stayed',
   'The speaking time is 60 seconds from now on',
   'The speaking time has no limit from now on',
   'Question 2: item 3 is adopted by the answer "Yes"',

@@ -239,7 +239,7 @@ async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesF
 async function readAdjournments(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'adjournments'>> {
   const [{ adjournments }] = await sql<[Pick<MinutesFacts, 'adjournments'>]>`
     select json_agg(json_strip_nulls(json_build_object('at', ${moment(sql, 'j.adjourned_at')},
-      'resumed', ${moment(sql, 'j.resumed_at')}, 'attendance', attendance,
+      'resumed', ${moment(sql, 'j.resumed_at')}, 'attendance', attendance, 'statedBy', stated_by,
       'afterItem', (select id from plenum.item where meeting_id = j.meeting_id and started_at <= j.adjourned_at
         order by started_at desc, position desc limit 1),
       'afterPoll', (select max(id) from plenum.poll where meeting_id = j.meeting_id and opened_at <= j.adjourned_at)))

@@ -14,10 +14,12 @@ function attendanceText(census: Census, t: MinutesTexts): string {
 
 /** A sitting on another day begins with that day as its heading. */
 export function breakBlocks(adjournment: Adjournment, { t, times }: Wording): Block[] {
-  const { at, resumed, attendance } = adjournment
+  const { at, statedBy, resumed, attendance } = adjournment
   const isOvernight = resumed !== undefined && times.day(resumed) !== times.day(at) && !times.areOfTyping
   const when = times.areOfTyping ? 'never' : isOvernight ? 'day' : 'time'
-  const adjourned = t('sitting.adjourned', { when, day: times.date(at), time: times.short(at, at) })
+  const values = { when, day: times.date(at), time: times.short(at, at) }
+  const adjourned =
+    statedBy === undefined ? t('sitting.adjourned', values) : t('sitting.stated', { ...values, by: statedBy })
   if (!resumed) return closing([adjourned])
   const sitting = [
     t('sitting.resumed', { when, time: times.short(resumed, resumed) }),

@@ -55,7 +55,8 @@ export function checkIn(
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way && correctHands(meeting, member, way))
-  if (before === way) return ofVote ?? changeIn('hall', [])
+  // A check-in from before a long silence is renewed.
+  if (before === way && !parts.sittings.doubted.includes(member)) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
     isVoteless(roll, member) ||
@@ -148,7 +149,9 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
     ...(unlisted.length > 0 && { unlisted }),
     ...(guests.length > 0 && { guests }),
     people: people.map(({ id, name }) => {
-      const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]
+      // Ushers check those in again who may have been away overnight.
+      const way = parts.sittings.doubted.includes(id) ? null : (parts.hall.get(id) ?? null)
+      const thisVote = fixedWay(id)
       return {
         id,
         name,

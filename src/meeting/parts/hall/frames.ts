@@ -106,6 +106,9 @@ export function tellHall(meeting: InAssembly, fact: Fact): PartTelling[] {
   }
   if (fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office'))
     return [...(meeting.assembly.parts.hall.size > 0 ? sums() : []), ...count()]
+  // The door's list leaves out the check-ins that are in doubt.
+  if (fact.type === 'part' && fact.part === 'sittings')
+    return fact.fact.type === 'fellSilent' || fact.fact.type === 'stayed' ? sums() : []
   const hasNewVoters =
     fact.type === 'pollOpened' || (fact.type === 'assembly' && fact.fact.type === 'electorsJoined')
   return hasNewVoters && meeting.poll?.manner ? count() : []

@@ -20,7 +20,7 @@ export const stored = (write: SittingsTypes['write'], ...lines: SystemLine[]): C
 export const together = (...changes: (Change | null)[]): Change =>
   changes.filter((one) => one !== null).reduce(both)
 
-function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Change | null {
+export function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Change | null {
   const ended = floor.decide(meeting, by, { type: 'endSpeech' }, now)
   return isRejection(ended) ? null : ended
 }

@@ -1,5 +1,7 @@
+import { reading } from '../../../hub/json.ts'
 import type { Millis } from '../../../hub/telling.ts'
 import type { Census, PartEvent } from '../../assembly/data.ts'
+import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { Due, Part, PartTelling } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
@@ -7,6 +9,7 @@ import { type InAssembly, isAdjourned } from '../../model/view.ts'
 import { adjourn, resume, stored } from './adjourn.ts'
 import { lapseDue } from './lapse.ts'
 import { comeBack, isAsked } from './return.ts'
+import { answerSilence, silenceDue, silenceEvent, WasAdjournedFields, watchSilence } from './silence.ts'
 import type { SittingsTypes } from './types.ts'
 
 const takingPart = ({ present, represented }: Census): number => present + represented
@@ -22,6 +25,8 @@ function attendanceDue({ assembly: { census, parts } }: InAssembly): Due | null 
   return { at: -Infinity, change: () => stored({ type: 'attended', attendance: census }) }
 }
 
+const noSilence = { doubted: [], arrived: [], silentSince: null }
+
 function applyOwn(
   { assembly, attendees, departed }: InAssembly,
   fact: SittingsTypes['fact'],
@@ -33,12 +38,22 @@ function applyOwn(
       state.adjournments++
       state.adjournedAt = now
       state.attendance = null
+      Object.assign(state, noSilence)
       return
     case 'resumed':
       state.adjournedAt = null
       return
     case 'attended':
       state.attendance = fact.attendance
+      return
+    case 'fellSilent':
+      state.doubted = Array.from(assembly.parts.hall.keys()).sort((one, other) => one - other)
+      state.arrived = []
+      state.silentSince = state.activeAt
+      state.activeAt = null
+      return
+    case 'stayed':
+      Object.assign(state, noSilence)
       return
     case 'notBack':
       for (const member of fact.members) {
@@ -68,7 +83,32 @@ const tellEach = (meeting: InAssembly, members: Iterable<MemberId>): PartTelling
 
 const hasNews = ({ assembly }: InAssembly): boolean => assembly.parts.sittings.adjournments > 0
 
-const firstSitting: SittingsTypes['stored'] = { adjournments: 0, attendance: null, adjournedAgoMs: null }
+function tellSitting(meeting: InAssembly, whole: Fact): PartTelling[] {
+  if (whole.type !== 'part' || !hasNews(meeting)) return []
+  if (whole.part === 'hall' && whole.fact.type === 'checkedIn') return tellEach(meeting, [whole.fact.member])
+  if (whole.part !== 'sittings') return []
+  const { fact } = whole
+  if (fact.type === 'back') return tellEach(meeting, [fact.member])
+  if (fact.type !== 'adjourned' && fact.type !== 'resumed') return []
+  return [{ to: 'screens', event: eventFor(meeting, null) }, ...tellEach(meeting, meeting.attendees.keys())]
+}
+
+function changesSilence({ assembly }: InAssembly, whole: Fact): boolean {
+  if (whole.type === 'part' && whole.part === 'sittings')
+    return ['fellSilent', 'stayed', 'adjourned'].includes(whole.fact.type)
+  const concernsDesk = whole.type === 'attendeesChanged' || (whole.type === 'part' && whole.part === 'hall')
+  return concernsDesk && assembly.parts.sittings.silentSince !== null
+}
+
+const firstSitting: SittingsTypes['stored'] = {
+  adjournments: 0,
+  attendance: null,
+  doubted: [],
+  arrived: [],
+  adjournedAgoMs: null,
+  activeAgoMs: null,
+  silentAgoMs: null,
+}
 
 /** The breaks of a meeting. It stays open during one, and its attendance starts anew. */
 export const sittings: Part<'sittings'> = {
@@ -76,6 +116,10 @@ export const sittings: Part<'sittings'> = {
     adjourn: { for: 'chair', read: () => ({ type: 'adjourn' }) },
     resume: { for: 'chair', read: () => ({ type: 'resume' }) },
     back: { for: 'everybody', read: () => ({ type: 'back' }) },
+    wasadjourned: {
+      for: 'chair',
+      read: reading(WasAdjournedFields, (answer) => ({ type: 'wasadjourned', ...answer })),
+    },
   },
   decide(meeting, by, command, now) {
     if (meeting.state !== 'open') return refuse('notOpen')
@@ -86,31 +130,47 @@ export const sittings: Part<'sittings'> = {
         return resume(meeting, by, now)
       case 'back':
         return isAdjourned(meeting) ? refuse('adjourned') : comeBack(meeting, by)
+      case 'wasadjourned':
+        return answerSilence(meeting, by, command, now)
     }
   },
-  build({ adjournedAgoMs, ...rest } = firstSitting, now) {
-    return { ...rest, adjournedAt: before(now, adjournedAgoMs) }
+  build({ adjournedAgoMs, activeAgoMs, silentAgoMs, ...rest } = firstSitting, now) {
+    return {
+      ...rest,
+      adjournedAt: before(now, adjournedAgoMs),
+      activeAt: before(now, activeAgoMs),
+      silentSince: before(now, silentAgoMs),
+    }
   },
-  pack({ adjournedAt, ...rest }, now) {
-    return { ...rest, adjournedAgoMs: before(now, adjournedAt) }
+  pack({ adjournedAt, activeAt, silentSince, ...rest }, now) {
+    return {
+      ...rest,
+      adjournedAgoMs: before(now, adjournedAt),
+      activeAgoMs: before(now, activeAt),
+      silentAgoMs: before(now, silentSince),
+    }
   },
   apply(meeting, whole, now) {
     if (whole.type === 'part' && whole.part === 'sittings') applyOwn(meeting, whole.fact, now)
+    watchSilence(meeting, whole, now)
   },
   due(meeting) {
     if (meeting.state !== 'open') return null
     const { adjournedAt } = meeting.assembly.parts.sittings
-    return adjournedAt === null ? attendanceDue(meeting) : lapseDue(meeting, adjournedAt)
+    if (adjournedAt !== null) return lapseDue(meeting, adjournedAt)
+    return attendanceDue(meeting) ?? silenceDue(meeting)
   },
-  tell(meeting, whole) {
-    if (whole.type !== 'part' || !hasNews(meeting)) return []
-    if (whole.part === 'hall' && whole.fact.type === 'checkedIn')
-      return tellEach(meeting, [whole.fact.member])
-    if (whole.part !== 'sittings') return []
-    const { fact } = whole
-    if (fact.type === 'back') return tellEach(meeting, [fact.member])
-    if (fact.type !== 'adjourned' && fact.type !== 'resumed') return []
-    return [{ to: 'screens', event: eventFor(meeting, null) }, ...tellEach(meeting, meeting.attendees.keys())]
+  tell(meeting, whole, wallAt) {
+    const told = tellSitting(meeting, whole)
+    return changesSilence(meeting, whole)
+      ? [...told, { to: 'admins', event: silenceEvent(meeting, wallAt) }]
+      : told
   },
-  greet: (meeting) => (member) => (hasNews(meeting) ? [eventFor(meeting, member)] : []),
+  greet(meeting, wallAt) {
+    const silence = silenceEvent(meeting, wallAt)
+    return (member) => [
+      ...(hasNews(meeting) ? [eventFor(meeting, member)] : []),
+      ...(silence.data && member !== null && meeting.attendees.get(member)?.admin ? [silence] : []),
+    ]
+  },
 }

@@ -7,15 +7,35 @@ type Sittings = {
   adjournments: number
   /** The highest attendance since it was last resumed. */
   attendance: Census | null
+  /** Those who have been checked in since before the end of six silent hours. The chair has to say whether they stayed. */
+  doubted: readonly MemberId[]
+  /** Those who have opened their page since then. A restart forgets them, and their pages may ask whether they are back. */
+  arrived: readonly MemberId[]
 }
 
-type Stored = { type: 'adjourned' } | { type: 'resumed' } | { type: 'attended'; attendance: Census }
+/** `stated`: a chair says afterwards that it was so many `minutes` after the last business. */
+type Stored =
+  | { type: 'adjourned'; stated?: { by: string; minutes: number } }
+  | { type: 'resumed' }
+  | { type: 'attended'; attendance: Census }
+  | { type: 'fellSilent' }
+  | { type: 'stayed' }
 
 export type SittingsTypes = {
-  command: { type: 'adjourn' } | { type: 'resume' } | { type: 'back' }
+  command:
+    | { type: 'adjourn' }
+    | { type: 'resume' }
+    | { type: 'back' }
+    | { type: 'wasadjourned'; yes: boolean; minutes: number }
   fact: Stored | { type: 'notBack'; members: MemberId[] } | { type: 'back'; member: MemberId }
-  /** `adjournedAt` is null while the meeting sits. */
-  state: Sittings & { adjournedAt: Millis | null }
-  stored: Sittings & { adjournedAgoMs: number | null }
+  state: Sittings & {
+    /** Null while the meeting sits. */
+    adjournedAt: Millis | null
+    /** The time of the last business; null once the silence after it is noted. */
+    activeAt: Millis | null
+    /** What that time was, until the chair has answered. */
+    silentSince: Millis | null
+  }
+  stored: Sittings & Record<'adjournedAgoMs' | 'activeAgoMs' | 'silentAgoMs', number | null>
   write: Stored
 }

@@ -21,7 +21,7 @@ import type {
 } from './assembly/protocol.ts'
 import { noDetails, receiveOfAssembly } from './assembly/receive.ts'
 import type { Floor } from './assembly/floor.ts'
-import type { SittingData } from '../../../meeting/parts/sittings/data.ts'
+import type { SilenceData, SittingData } from '../../../meeting/parts/sittings/data.ts'
 import type { TimedNote } from '../../../meeting/parts/timed-notes/data.ts'
 import type { PartEvents } from '../../../meeting/assembly/data.ts'
 import type { Item } from './assembly/items.ts'
@@ -101,6 +101,7 @@ export type State = Reading &
     joining: Joining | null
     timedNotes?: readonly TimedNote[]
     sitting?: SittingData | null
+    silence?: SilenceData
     people: ReadonlyMap<number, Person>
     /** The absent members at the last query; null before the first. */
     absent: Absent | null
@@ -255,6 +256,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     results: withResult(state.results, result),
     lobby: [],
     sitting: null,
+    silence: null,
     declarations: [],
     isGuest: false,
     isVoteless: false,
@@ -338,6 +340,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'lobby':
     case 'minuted':
     case 'sitting':
+    case 'silence':
     case 'declarations':
     case 'hall':
     case 'checkin':

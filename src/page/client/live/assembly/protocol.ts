@@ -95,6 +95,7 @@ export type AssemblyCommand =
   | { type: 'roll'; user: number; entitled: true; replaces: number; confirmed: boolean }
   | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' | 'unopen' | 'adjourn' | 'resume' | 'back' }
+  | { type: 'wasadjourned'; yes: boolean; minutes?: number }
   | { type: 'delegate'; holder: number | 'chair' | null }
   | { type: 'decline'; principal: number }
   | { type: 'mandate'; principal: number; holder: number | 'chair' | null; note: string; waiver?: string }

@@ -37,6 +37,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return { ...state, timedNotes: frame.data }
     case 'sitting':
       return { ...state, sitting: frame.data }
+    case 'silence':
+      return { ...state, silence: frame.data }
     case 'declarations':
       return { ...state, declarations: frame.data }
     case 'lobby':

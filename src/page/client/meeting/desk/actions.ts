@@ -572,6 +572,13 @@ export const adjourning: Action = {
   ask: { title: 'ask.adjourn', more: 'ask.adjournMore', yes: 'do.adjourn' },
 }
 
+export const wasAdjourned = (minutes: number | null): Action => ({
+  says: 'silence.yes',
+  ...(minutes !== null && { give: [{ type: 'wasadjourned', yes: true, minutes }] }),
+})
+
+export const everybodyStayed: Action = { says: 'silence.no', give: [{ type: 'wasadjourned', yes: false }] }
+
 function forChair(state: State, phase: Phase): Actions {
   // An item's terms depend on the earlier votes.
   if ('item' in phase && (state.voidVotes === null || state.nextTerms === null))
@@ -590,6 +597,8 @@ function forChair(state: State, phase: Phase): Actions {
       return state.agenda.length === 0
         ? { main: anotherQuestion(null), links: [goOn(state, now)] }
         : { main: goOn(state, now), links: [anotherQuestion(null)] }
+    case 'silent':
+      return { main: wasAdjourned(phase.minutes), links: [everybodyStayed] }
     case 'adjourned':
       return { main: { says: 'do.resume', give: [{ type: 'resume' }], set: { picked: null } }, links: [] }
     case 'item':

@@ -13,6 +13,7 @@ import { ResultStep } from './result-step.tsx'
 import { candidatesLeft } from './review.ts'
 import { OvertakenStep } from './overtaken-step.tsx'
 import { ReviewStep } from './review-step.tsx'
+import { SilenceStep } from './silence-step.tsx'
 import { VotingStep } from './voting-step.tsx'
 import { AskHowInvited, lacksInvitation } from './uninvited.tsx'
 import { useConvening } from '../prepare/convened-panel.tsx'
@@ -66,6 +67,8 @@ export function Middle({
       return <OvertakenStep {...phase} state={state} onChange={onChange} />
     case 'review':
       return <ReviewStep state={state} item={phase.item} review={phase.review} onChange={onChange} />
+    case 'silent':
+      return <SilenceStep {...phase} onMinutes={(adjournedAfter) => onChange({ adjournedAfter })} />
     case 'voting':
       return <VotingStep state={state} poll={phase.poll} />
     case 'result':

@@ -13,6 +13,7 @@ import {
 } from '../../../../meeting/parts/agenda/standing/clashes.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
+import type { SilenceData } from '../../../../meeting/parts/sittings/data.ts'
 import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
 
 /**
@@ -56,6 +57,8 @@ export type Local = {
   wording?: string | undefined
   /** The seats for which nominations are open again. */
   seats?: number | null
+  /** The minutes from the last business to a forgotten adjournment; null if the chair's time is impossible. */
+  adjournedAfter?: number | null
 }
 
 export type Phase =
@@ -69,6 +72,7 @@ export type Phase =
   /** `proposed` is the `present` text of the motion as the amendment would leave it, and `text` what the chair has made of that. */
   | { type: 'overtaken'; item: Item; motion: Item; present: string; proposed: string; text: string }
   | { type: 'review'; item: Item | undefined; review: Review }
+  | { type: 'silent'; silence: Exclude<SilenceData, null>; minutes: number | null }
   | { type: 'voting'; poll: Poll }
   | { type: 'result'; result: Result }
 
@@ -138,6 +142,7 @@ export function phaseOf(state: State, given: Local): Phase {
     dividing,
     wording,
     seats = null,
+    adjournedAfter = 0,
     ...local
   } = localNow(state, given)
   if (meeting?.state === 'pending') return { type: isPrepared || !isChair(state) ? 'arrival' : 'prepare' }
@@ -145,6 +150,8 @@ export function phaseOf(state: State, given: Local): Phase {
   if (poll) return { type: 'voting', poll }
   if (state.result && isTieOpen(state)) return { type: 'result', result: state.result }
   if (state.sitting?.isAdjourned) return { type: isEnding ? 'end' : 'adjourned' }
+  if (state.silence && isChair(state) && !isEnding)
+    return { type: 'silent', silence: state.silence, minutes: adjournedAfter }
   const [item, picked] = [itemNow(agenda), itemWith(agenda, local.picked)]
   if (picked && picked !== item) return { type: 'picked', item: picked }
   if (isEnding) return { type: 'end' }

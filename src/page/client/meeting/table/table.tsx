@@ -38,6 +38,7 @@ import { ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { ChangedSinceSent } from '../desk/approval.tsx'
 import { minutesAddress } from '../../live/addresses.ts'
 import { OpenButtons, TypingUp } from './opening.tsx'
+import { Silence } from './silence.tsx'
 import { RareActs } from './rare-acts.tsx'
 import { decisionWords } from '../../forms/unsaved/desk-values.ts'
 import { LeftDrafts } from '../../forms/unsaved/left-drafts.tsx'
@@ -113,7 +114,11 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
           <>
             <LeftDrafts state={state} />
             <TypingUp state={state} />
-            <Attendance state={state} seating={seating} />
+            {state.silence ? (
+              <Silence state={state} silence={state.silence} />
+            ) : (
+              <Attendance state={state} seating={seating} />
+            )}
             <NoChair state={state} isAtTable />
             <Business state={state} typed={typed} onType={keepTyped} onDesk={onDesk} />
           </>

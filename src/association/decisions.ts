@@ -1,7 +1,14 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
-import { bodyOf, decisionName, readCheckCode, readLaterRounds, wordedFor } from '../meeting/api.ts'
+import {
+  bodyOf,
+  decisionDay,
+  decisionName,
+  readCheckCode,
+  readLaterRounds,
+  wordedFor,
+} from '../meeting/api.ts'
 import { lexemesOf } from '../secretariat/decision-search.ts'
 import { bodyText, decisionTextsIn, hasWords, verdictWord } from '../secretariat/decisions.ts'
 import { bareDecision, type Figures, type WordedDecision } from '../secretariat/result-data.ts'
@@ -115,7 +122,7 @@ export async function readDecisionsWithCursor(
     })[]
   >`
     (select m.id meeting, m.name title, ${isForAll(sql)} "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
-      ${isShared()} "isShared", d.place, to_json(d.day) as day,
+      ${isShared()} "isShared", d.place, to_json(${decisionDay(sql)}) as day,
       d.is_corrected "isCorrected", d.subject, ${decisionName(sql)} as name, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure,
       ${decidedAt(sql)}::text micros, d.figures, ${wordedFor(sql, 'member', language)} worded
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id

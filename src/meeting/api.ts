@@ -147,6 +147,7 @@ export {
   listRankedCounts,
   rankedFor,
   unlistDecisions,
+  decisionDay,
   decisionName,
   sharedNotesFor,
   headingsInName,

@@ -7,6 +7,7 @@ import { type Language, languageOf, languages } from '../../texts/languages.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 import { atPlace, heldOf } from '../minutes/restated/held.ts'
 import { printedFacts } from '../minutes/printed.ts'
+import { sittingDay } from '../minutes/sittings.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { readPiles } from '../store/ranked-papers.ts'
 import {
@@ -42,6 +43,8 @@ type Listed = {
     /** The start of the name that says under which items it stands. */
     above?: string
     wordsInName?: string
+    /** The day of its sitting, in a meeting of several days. */
+    day?: string
     actRemarks?: Translated<string>
     /** Only a meeting's first row has them. */
     shared?: Record<'member' | 'public', Translated<SharedNotes>>
@@ -100,6 +103,7 @@ function decisionRowsOf(facts: MinutesFacts, ballots: Ballots, ownLanguage: Lang
   const forPublic = inEachLanguage((language) => decisionsOf(facts, language, 'public'))
   return forMembers.en.map((decision, place): Listed => {
     const pick = (all: typeof forMembers, language: Language): Decision => all[language][place] as Decision
+    const day = decision.vote && sittingDay(facts, decision.vote.poll)
     return {
       subject: decision.subject,
       wording: decision.words,
@@ -113,6 +117,7 @@ function decisionRowsOf(facts: MinutesFacts, ballots: Ballots, ownLanguage: Lang
         name: pick(forMembers, ownLanguage).name,
         ...aboveOf(pick(forMembers, ownLanguage)),
         ...wordsInNameOf(pick(forMembers, ownLanguage)),
+        ...(day && { day }),
         ...(decision.actRemarks?.[0] && {
           actRemarks: inEachLanguage((language) => pick(forMembers, language).actRemarks?.join(' ') ?? ''),
         }),
@@ -188,6 +193,10 @@ export const sharedNotesFor = (
 
 /** SQL for the subject of decision `d` with its headings. */
 export const decisionName = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(d.worded ->> 'name', d.subject)`
+
+/** SQL for the day on which decision `d` was taken. Its column `day` is that of the meeting. */
+export const decisionDay = (sql: ISql): PendingQuery<Row[]> =>
+  sql`coalesce((d.worded ->> 'day')::date, d.day)`
 
 /** SQL for the headings with which the name of decision `d` begins, up to their last colon; null without any. */
 export const headingsInName = (sql: ISql): PendingQuery<Row[]> => sql`d.worded ->> 'above'`

@@ -86,25 +86,26 @@ function brokenAt(times: readonly number[], subItem: Timed): Timed[] {
   ]
 }
 
-type Interlude = Pick<Adjournment, 'at' | 'afterItem' | 'afterPoll'> & { entry: Entry }
+type Interlude = Pick<Adjournment, 'afterItem' | 'afterPoll'> & { time: number; entry: Entry }
 
 /** The breaks and substitutions, in the order of their times. */
 const interludesOf = (facts: MinutesFacts): Interlude[] =>
   [
     ...(facts.adjournments ?? []).map((adjournment): Interlude => ({
       ...adjournment,
+      time: Date.parse(adjournment.at),
       entry: { type: 'break', item: undefined, adjournment },
     })),
     ...substitutionsIn(facts).map((substitution): Interlude => ({
       ...substitution.replaces,
-      at: substitution.at,
+      time: substitution.at ? Date.parse(substitution.at) : Infinity,
       entry: { type: 'substitution', item: undefined, substitution },
     })),
-  ].sort((one, other) => Date.parse(one.at) - Date.parse(other.at))
+  ].sort((one, other) => one.time - other.time)
 
 /** It stands after all that had happened by then, and may interrupt an item. */
 function withInterlude(entries: Entry[], interlude: Interlude): Entry[] {
-  const { at, afterItem } = interlude
+  const { time, afterItem } = interlude
   const isLaterVote = (entry: Entry | undefined): boolean =>
     entry?.type === 'vote' && isPutAfter(interlude, entry.vote.poll)
   const limit = entries.some(isLaterVote) ? entries.findIndex(isLaterVote) : entries.length
@@ -118,7 +119,7 @@ function withInterlude(entries: Entry[], interlude: Interlude): Entry[] {
       place > last &&
       (entry.type === 'opening' ||
         isLaterVote(entry.type === 'lastText' ? entries[place + 1] : entry) ||
-        (entry.type === 'note' && Date.parse(entry.note.at) > Date.parse(at))),
+        (entry.type === 'note' && Date.parse(entry.note.at) > time)),
   )
   const place = next === -1 ? entries.length : next
   return entries.toSpliced(place, 0, interlude.entry)

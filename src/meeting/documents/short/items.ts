@@ -4,6 +4,7 @@ import { backingText } from '../../long/participation/nomination-words.ts'
 import { isDecided } from '../../minutes/acts/of-polls.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
+import { sittingDay } from '../../minutes/sittings.ts'
 import { isNumbered } from '../../parts/agenda/standing/passages.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { ownQuestion } from '../decision/decision.ts'
@@ -22,6 +23,7 @@ import { substitutionText } from '../minutes/substitutions.ts'
 import { noteBlock, notesOn } from '../minutes/timed-notes.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
+import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { amendmentAsSent, amendmentText, followsFromAmendments } from './amendments.ts'
 import { hasNoHeading, headingOf, isTitleQuoted, lateAside } from './headings.ts'
@@ -176,6 +178,12 @@ function blocTexts(item: MinutesItem, { votes, short }: ShortWording): string[] 
   })
 }
 
+/** The head of an extract has only the span of a meeting of several days. */
+function dayTexts({ poll }: Vote, { facts, reader, t, short }: ShortWording): string[] {
+  const day = reader === 'extract' && sittingDay(facts, poll)
+  return day ? [short('sittingDay', { day: formatsOf(t).date(day) })] : []
+}
+
 export const votesAmong = (entries: readonly Entry[]): Vote[] =>
   entries.flatMap((entry) => (entry.type === 'vote' ? entry.vote : []))
 
@@ -226,7 +234,10 @@ export function itemBlocks(
         return breakBlocks(entry.adjournment, wording)
       case 'vote': {
         const isMarked = item !== undefined && lateAside(item, wording) !== ''
-        return voteBlocks(entry.vote, wording, { ...terms, isMarked })
+        return [
+          ...voteBlocks(entry.vote, wording, { ...terms, isMarked }),
+          ...asides(dayTexts(entry.vote, wording)),
+        ]
       }
     }
   }

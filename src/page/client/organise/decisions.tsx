@@ -42,8 +42,9 @@ export function DecisionList({
 }): JSX.Element {
   return (
     <ul class="decision-list">
-      {withCorrectionsMarkedOnce(decisions).map((one) => (
+      {withCorrectionsMarkedOnce(decisions).map((one, n) => (
         <li key={`${one.meeting} ${one.place}`}>
+          {isWhole && n > 0 && one.day !== decisions[n - 1]?.day && <p class="hint">{dayOf(one.day)}</p>}
           <p dir="auto">{one.name}</p>
           <Outcome {...one} />
           <Words {...one} />

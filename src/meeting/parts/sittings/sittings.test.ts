@@ -1,0 +1,168 @@
+import {
+  checkIn,
+  come,
+  goTo,
+  hold,
+  motion,
+  open,
+  proxy,
+  proxyRules,
+  put,
+  restart,
+  rules,
+  testMeetings,
+  vote,
+} from '../../../../test/support/meeting-rows.ts'
+import { like } from '../../../../test/support/rows.ts'
+import { asleepIn } from '../../assembly/asleep.ts'
+
+const [adjourn, resume] = [{ type: 'adjourn' }, { type: 'resume' }]
+const aBreak = [adjourn, resume]
+const back = (as) => ({ type: 'back', as })
+const opens = (member) => (meeting) => meeting.come(member, 'opened')
+const reconnects = (member) => (meeting) => meeting.come(member, 'reconnected')
+const sleeps = (member) => (meeting) => meeting.go(member, 'lost')
+const hours = (n) => (meeting) => meeting.wait(n * 3_600_000)
+const inHall = (...members) => members.map((member) => checkIn(member, 'device'))
+const revoking = proxyRules({ presence: 'revokes' })
+const bothVote = [vote(1, 0), vote(2, 0)]
+
+function observe({ meeting, poll }) {
+  const { census, standings, mandates, parts } = meeting.view.assembly
+  return {
+    present: Array.from(standings.present).sort((one, other) => one - other),
+    represented: Array.from(standings.represented),
+    proxies: Array.from(mandates.keys()),
+    quorate: census.quorate,
+    isRunning: poll !== null,
+    named: asleepIn(meeting.view, []).lost?.people.map(({ id }) => id),
+    toEve: meeting.told(3, 'sitting'),
+    evesVotes: meeting.told(3, 'votes')?.votes.length,
+    toScreens: meeting.told('screens', 'sitting'),
+    silence: meeting.told('admins', 'silence'),
+    highest: parts.sittings.attendance?.present,
+    speech: parts.floor.speech,
+    atDoor: meeting.look().door.people.flatMap(({ id, way }) => (way ? id : [])),
+  }
+}
+
+testMeetings(
+  'a meeting is adjourned between votes, and nothing is put until it is resumed',
+  [],
+  [
+    [adjourn, 'notOpen'],
+    [open, { ...adjourn, as: 2 }, 'notPermitted'],
+    [open, put(), adjourn, 'pollUnderWay'],
+    [open, hold({}, 0, 1, 2), adjourn, 'tieFirst'],
+    [open, resume, 'notAdjourned'],
+    [open, adjourn, adjourn, 'adjourned'],
+    [open, adjourn, put(), 'adjourned'],
+    [open, adjourn, put({ declared: { result: 'carried' } }), 'adjourned'],
+    [open, adjourn, restart, put(), 'adjourned'],
+    [open, adjourn, { type: 'census' }, 'adjourned'],
+    [open, aBreak, { type: 'unopen' }, 'openingStands'],
+    [open, adjourn, { type: 'finish' }, 'done'],
+    [open, adjourn, { codes: ['adjourned'], toScreens: { isAdjourned: true } }],
+    [open, aBreak, put(), { isRunning: true, toScreens: { isAdjourned: false } }],
+    [open, { type: 'call', user: 2 }, adjourn, { speech: null }],
+  ],
+  observe,
+)
+
+testMeetings(
+  'attendance starts anew, and proxies stay',
+  [],
+  [
+    [open, inHall(4, 5), aBreak, { present: [1, 2, 3] }],
+    [open, inHall(4, 5), adjourn, inHall(5), resume, { present: [1, 2, 3, 5], highest: 4 }],
+    [open, aBreak, inHall(4, 5), checkIn(5, null), { highest: 5 }],
+    [open, sleeps(3), aBreak, put(), bothVote, { isRunning: false }],
+    [open, proxy(4, 2), aBreak, { represented: [4] }],
+    [revoking, open, proxy(4, 2), adjourn, come(4), { proxies: [4] }],
+    [revoking, open, proxy(4, 2), adjourn, opens(4), resume, reconnects(4), { represented: [4] }],
+    [revoking, open, proxy(4, 2), adjourn, opens(4), resume, back(4), { proxies: [] }],
+    [revoking, open, proxy(4, 2), adjourn, opens(4), resume, opens(4), { proxies: [] }],
+    [revoking, open, proxy(4, 2), adjourn, opens(4), inHall(4), { proxies: [] }],
+  ],
+  observe,
+)
+
+testMeetings(
+  'a page that has stayed open makes no quorum until its member is back, but votes wait for it',
+  [opens(1), opens(3), open],
+  [
+    [adjourn, { present: [2], toEve: { isAdjourned: true } }],
+    [adjourn, back(3), 'adjourned'],
+    [aBreak, { present: [1, 2], named: [3], toEve: { isAdjourned: false, isAsked: true } }],
+    [adjourn, restart, resume, { present: [1, 2], named: [3] }],
+    [aBreak, back(3), { present: [1, 2, 3], named: undefined, toEve: { isAdjourned: false } }],
+    [aBreak, inHall(3), { present: [1, 2, 3], named: undefined, toEve: { isAdjourned: false } }],
+    [aBreak, opens(3), { present: [1, 2, 3] }],
+    [aBreak, come(3), { present: [1, 2, 3] }],
+    [adjourn, opens(3), resume, { present: [1, 2] }],
+    [aBreak, sleeps(3), reconnects(3), { present: [1, 2], toEve: like({ isAsked: true }) }],
+    [sleeps(3), aBreak, reconnects(3), { present: [1, 2] }],
+    [aBreak, back(3), sleeps(3), reconnects(3), { present: [1, 2, 3] }],
+    [proxy(4, 3), aBreak, { represented: [] }],
+    [proxy(3, 2), aBreak, { represented: [3] }],
+    [aBreak, put(), bothVote, { isRunning: true }],
+    [aBreak, put(), vote(3, 0), 'mayNotVote'],
+    [proxy(4, 3), aBreak, put(), back(3), { evesVotes: 2 }],
+    [aBreak, put(), bothVote, back(3), vote(3, 1), { result: like({ tally: [2, 1, 0] }) }],
+    [aBreak, { type: 'gone', gone: [3] }, { named: undefined, toEve: like({ isAsked: true }) }],
+    [aBreak, { type: 'gone', gone: [3] }, put(), bothVote, { isRunning: false }],
+    [aBreak, { type: 'gone', gone: [3] }, sleeps(3), put(), bothVote, { isRunning: false }],
+  ],
+  observe,
+)
+
+const lasting = rules({ quorum: { at: 'opening', need: [1, 2], atLeast: true, represented: true } })
+const night = [adjourn, hours(6), resume]
+
+testMeetings(
+  'a lasting quorum outlasts a break of under six hours',
+  [lasting, inHall(4, 5), open],
+  [
+    [adjourn, hours(5.99), resume, put(), 'done'],
+    [adjourn, hours(6), { codes: ['quorumLapsed'], quorate: false }],
+    [adjourn, hours(3), restart, hours(3), resume, put(), 'noQuorum'],
+    [night, put(), 'noQuorum'],
+    [night, hours(1), inHall(4, 5), hours(0.1), checkIn(5, null), put(), 'done'],
+    [adjourn, hours(7), inHall(4, 5), hours(1), checkIn(5, null), resume, put(), 'noQuorum'],
+  ],
+  observe,
+)
+
+const yes = (more?) => ({ type: 'wasadjourned', yes: true, ...more })
+const no = { type: 'wasadjourned', yes: false }
+
+testMeetings(
+  'after six silent hours, older check-ins carry no decision until the chair has said what happened',
+  [lasting, motion('row'), opens(3), inHall(4, 5), open],
+  [
+    [hours(5.99), put(), 'done'],
+    [hours(5), goTo(1), hours(5), put(), 'done'],
+    [hours(5), { type: 'call', user: 2 }, hours(5), put(), 'done'],
+    [hours(5), hold({}, 0, 0, 0), hours(5), put(), 'done'],
+    [hours(6), { silence: { since: 0, checkedIn: 2 }, atDoor: [] }],
+    [hours(6), put(), 'longSilence'],
+    [hours(6), put({ declared: { result: 'carried' } }), 'longSilence'],
+    [hours(6), goTo(1), restart, put(), 'longSilence'],
+    [checkIn(4, null), checkIn(5, null), hours(9), inHall(4), put(), 'done'],
+    [hours(9), inHall(4, 5), put(), { isRunning: true, silence: null }],
+    [yes(), 'noSilence'],
+    [hours(9), yes({ minutes: 541 }), 'invalid'],
+    [hours(9), no, put(), { present: [1, 2, 3, 4, 5], silence: null, atDoor: [4, 5] }],
+    [hours(9), no, hours(6), put(), 'longSilence'],
+    [
+      hours(9),
+      yes(),
+      { codes: ['statedAdjourned', 'quorumLapsed', 'resumed'], present: [1, 2], silence: null },
+    ],
+    [hours(9), yes({ minutes: 200 }), { quorate: true }],
+    [hours(15), inHall(5, 6), opens(3), yes(), { present: [1, 2, 3, 5, 6], quorate: true }],
+    [hours(15), reconnects(3), yes(), { present: [1, 2] }],
+    [hours(9), adjourn, { silence: null }],
+  ],
+  observe,
+)

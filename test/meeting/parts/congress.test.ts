@@ -2,6 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { ask, toldOf } from '../../support/assembly.ts'
+import { openAsClerk } from '../../support/officers.ts'
+import { passNight } from '../../support/overnight.ts'
 import { programme } from '../../support/programme.ts'
 import {
   assertDecided,
@@ -33,13 +36,17 @@ const amendments = {
 }
 const shortMotions = Array.from({ length: 11 }, (_, n) => `Walk ${n + 1}`)
 
-test('a congress is prepared, and held', async (t) => {
+test('a congress is prepared, and held on two days', async (t) => {
   const meeting = await RealMeeting.found(t, 80, 'Sue')
-  const { club } = meeting
+  const { club, ids } = meeting
+  for (let n = 1; n <= 12; n++) {
+    const name = `Substitute ${n}`
+    ;[ids[name]] = await club.addMembers([{ name, entitled: false, isVoteless: true }])
+  }
   await meeting.call(
     [
       report('Welcome'),
-      motion('Programme', text, { people: { mover: meeting.ids.Jo } }),
+      motion('Programme', text, { people: { mover: ids.Jo } }),
       ...shortMotions.map((title, n) => motion(title, `The federation marks a path along river ${n + 1}.`)),
       election('President'),
     ],
@@ -82,11 +89,35 @@ test('a congress is prepared, and held', async (t) => {
   await workIn('A review')
   await meeting.hands('Programme', [60, 10, 4], { purpose: 'motion' })
   await meeting.hands('Walk 1', [8, 57, 9], { purpose: 'motion' })
-  for (const title of shortMotions.slice(1)) await meeting.hands(title, [70, 2, 2], { purpose: 'motion' })
+
+  await meeting.give({ type: 'adjourn' })
+  await club.plenum.kill()
+  await passNight(club.db.sql, meeting.id)
+  await club.start(['-rate', '0'])
+  meeting.desk = (await openAsClerk(club, meeting.id)).desk
+  await toldOf(meeting.desk, 'agenda')
+  await meeting.arrive(...delegates.slice(0, 30))
+  await meeting.give({ type: 'resume' })
+  const early = { type: 'newpoll', kind: 'motion', question: 'Coffee', minutes: 5, manner: 'hands' }
+  assert.match(await ask(meeting.desk, early), /quorum/)
+  await meeting.give({ type: 'roll', user: ids['Substitute 1'], entitled: true, replaces: ids['Member 70'] })
+  await meeting.arrive(...delegates.slice(30, 44), 'Substitute 1')
+  for (const title of shortMotions.slice(1)) await meeting.hands(title, [23, 22, 0], { purpose: 'motion' })
+  await meeting.nominate('President', 'Hana')
+  const ballot = { kind: 'election', answers: ['Hana'], election: { method: 'limited', seats: 1 } }
+  await meeting.declare('President', { result: 'elected', winners: [0] }, ballot)
 
   const { short, text: full, decisions } = await meeting.finish()
   for (const minutes of [short, full]) assert.doesNotMatch(minutes, /!!/)
   assert.equal(occurrences(short, 'Branch 2.0 '), 1)
   assert.match(short, /As moved: Paragraph 3: Replace “1003” by “3500”\..*?Rejected\s+33 for, 34 against/s)
+  assert.match(short, /adjourned.*resumed.*45.*Substitute 1 took the place of Member 70\.\s+4 Walk 2/s)
+  const days = await club.db.sql`
+    select count(*)::int decided from plenum.decision where meeting_id = ${meeting.id} and verdict <> 'noted'
+    group by worded ->> 'day' order by worded ->> 'day'`
+  assert.deepEqual(
+    days.map(({ decided }) => decided),
+    [2, 11],
+  )
   assertDecided(decisions, 'Programme | carried | The federation pays for 1500 maps', 'Walk 1 | rejected')
 })

@@ -110,13 +110,13 @@ test('a delegate keeps the proxies that a guest could hold, but not the one that
 })
 
 test('a substitute who is picked by name is in that class, but not by a group of their own', () => {
-  for (const [more, members] of [
-    [{}, [1, 7]],
-    [{ group: 1 }, [1]],
+  for (const [group, members] of [
+    [undefined, [1, 7]],
+    [1, [1]],
   ]) {
     const meeting = opened()
     meeting.ask(1, seat(7, 3))
-    assert.equal(meeting.ask(1, { ...question, class: { name: 'North', members: [1, 7], ...more } }), 'done')
+    assert.equal(meeting.ask(1, { ...question, class: { name: 'North', members: [1, 7], group } }), 'done')
     assert.deepEqual(meeting.view.poll.census.class.members, members)
   }
 })

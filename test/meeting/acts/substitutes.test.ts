@@ -32,7 +32,7 @@ test('a substitute has the shares and the class of each delegate in turn, and th
   const ordinary = { ...houseRules.majorities.ordinary, by: 'shares' }
   const items = [
     ...motions('Oars', 'Sails'),
-    motion('Maps', 'Maps are bought.', { draft: { kind: 'motion', ...north } }),
+    motion('Maps', 'Maps are bought.', { draft: { kind: 'motion', question: 'Maps', ...north } }),
   ]
   await meeting.call(items, { majorities: { ordinary } })
   await meeting.give({
@@ -42,7 +42,7 @@ test('a substitute has the shares and the class of each delegate in turn, and th
   await meeting.open('Ada', 'Bo', 'Flo')
   async function decide(title: string, terms = {}): Promise<string[]> {
     const votes = ['Ada', 'Bo', 'Flo'].map((name) => ({ member: ids[name], answer: Number(name === 'Bo') }))
-    return (await meeting.count(title, { manner: 'hands', ...terms }, { votes })).shares.tally
+    return (await meeting.count(title, { mode: 'named', ...terms }, { votes })).shares.tally
   }
   await meeting.give(seat('Flo', 'Ed'))
   assert.deepEqual(await decide('Oars'), ['8', '3', '0'])
@@ -59,7 +59,7 @@ test('a substitute has the shares and the class of each delegate in turn, and th
   )
   assert.equal(occurrences(short, 'took the place'), 5)
   assert.deepEqual(
-    facts.acts.filter(({ toldAt, boxedAt }) => toldAt ?? boxedAt),
+    facts.acts.filter(({ isBeforeOpening, toldAt, boxedAt }) => !isBeforeOpening && (toldAt ?? boxedAt)),
     [],
     short,
   )

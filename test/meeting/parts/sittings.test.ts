@@ -9,7 +9,7 @@ import { decisionsOf } from '../../support/decisions.ts'
 import { connect } from '../../support/meeting-client.ts'
 import { passNight } from '../../support/overnight.ts'
 import { until } from '../../support/until.ts'
-import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
+import { sealedAgain, signer, verifyBoth } from '../../support/verifiers.ts'
 
 const flags = ['-rate', '0', ...(await signingFlags())]
 const club = await openAssociation({ after }, flags)
@@ -66,12 +66,12 @@ async function openCongress() {
     },
     async read(file: string): Promise<string> {
       const { text } = await club.request('GET', `/meeting/${id}/${keys.get(ada)}/minutes${file}`, {})
-      if (process.env.SHOW) console.log(file.includes('extract') ? JSON.parse(text).extract.text : text)
       return text.replace(/\\n|\s+/g, ' ')
     },
   }
   await congress.page(bo, 'opened')
   await congress.give(inHall(cy, di), { type: 'open' }, decide(1))
+  await first.next('pollend')
   return congress
 }
 
@@ -131,12 +131,14 @@ test('both verifiers let a quorum outlast a short break, and no long one', async
   function withLine({ text }) {
     const copy = structuredClone(file)
     copy.lines.find((line) => line.text === 'The meeting was resumed by Ada').text = text
-    return sealedAgain(copy, () => {})
+    // A digest may stand after that line, and would give the change away.
+    for (const line of copy.lines) if (line.text.startsWith('Digest up to here')) line.text = 'Sealed'
+    return sealedAgain(copy, (facts) => (facts.key = signer.key))
   }
   assert.equal((await verifyBoth(withLine(systemLine('resumed', { by: 'Bo' })))).status, 0)
   const { status, texts } = await verifyBoth(withLine(systemLine('quorumLapsed')))
   assert.equal(status, 1)
-  for (const text of texts) assert.match(text, /the quorum is not/)
+  for (const text of texts) assert.match(text, /quorum is not that of the rules/)
 })
 
 test('a chair who forgot to adjourn says so afterwards, and this morning’s arrivals stay', async () => {

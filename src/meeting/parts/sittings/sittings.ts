@@ -1,6 +1,6 @@
 import { reading } from '../../../hub/json.ts'
 import type { Millis } from '../../../hub/telling.ts'
-import type { Census, PartEvent } from '../../assembly/data.ts'
+import type { PartEvent } from '../../assembly/data.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import type { Due, Part, PartTelling } from '../../model/part.ts'
@@ -10,12 +10,12 @@ import { adjourn, resume, stored } from './adjourn.ts'
 import { lapseDue } from './lapse.ts'
 import { comeBack, isAsked } from './return.ts'
 import { answerSilence, silenceDue, silenceEvent, WasAdjournedFields, watchSilence } from './silence.ts'
-import type { SittingsTypes } from './types.ts'
+import type { Attendance, SittingsTypes } from './types.ts'
 
-const takingPart = ({ present, represented }: Census): number => present + represented
+const takingPart = ({ present, represented }: Attendance): number => present + represented
 
 /** Fewer people may have more shares, so a quorum ranks above any number without one. */
-const isHigher = (census: Census, known: Census): boolean =>
+const isHigher = (census: Attendance, known: Attendance): boolean =>
   census.quorate === known.quorate ? takingPart(census) > takingPart(known) : census.quorate
 
 /** People arrive after the resumption too, so the minutes have a sitting's highest attendance. */

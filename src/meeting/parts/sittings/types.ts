@@ -1,12 +1,14 @@
 import type { Millis } from '../../../hub/telling.ts'
-import type { Census } from '../../assembly/data.ts'
 import type { MemberId } from '../../model/member.ts'
+
+/** As much of a census as ranks it. The whole is stored. */
+export type Attendance = { present: number; represented: number; quorate: boolean }
 
 type Sittings = {
   /** How often the meeting has been adjourned. */
   adjournments: number
   /** The highest attendance since it was last resumed. */
-  attendance: Census | null
+  attendance: Attendance | null
   /** Those who have been checked in since before the end of six silent hours. The chair has to say whether they stayed. */
   doubted: readonly MemberId[]
   /** Those who have opened their page since then. A restart forgets them, and their pages may ask whether they are back. */
@@ -17,7 +19,7 @@ type Sittings = {
 type Stored =
   | { type: 'adjourned'; stated?: { by: string; minutes: number } }
   | { type: 'resumed' }
-  | { type: 'attended'; attendance: Census }
+  | { type: 'attended'; attendance: Attendance }
   | { type: 'fellSilent' }
   | { type: 'stayed' }
 

@@ -81,6 +81,15 @@ CREATE TABLE plenum.act (
   PRIMARY KEY (meeting_id, id)
 );
 
+CREATE TABLE plenum.adjournment (
+  meeting_id bigint NOT NULL,
+  adjourned_at timestamp with time zone NOT NULL,
+  stated_by text,
+  resumed_at timestamp with time zone,
+  attendance jsonb,
+  PRIMARY KEY (meeting_id, adjourned_at)
+);
+
 CREATE TABLE plenum.advance_form (
   meeting_id bigint NOT NULL,
   code text NOT NULL,
@@ -115,6 +124,9 @@ CREATE TABLE plenum.assembly (
   record_after bigint NOT NULL DEFAULT 0,
   opened_agenda jsonb,
   deleted_item integer NOT NULL DEFAULT 0,
+  silent_since timestamp with time zone,
+  silence_noted_at timestamp with time zone,
+  stayed_at timestamp with time zone,
   PRIMARY KEY (meeting_id)
 );
 CREATE TRIGGER note_delete AFTER DELETE ON plenum.assembly REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item}');
@@ -129,6 +141,7 @@ CREATE TABLE plenum.attendance (
   attended_at timestamp with time zone,
   acted_at timestamp with time zone,
   is_gone boolean NOT NULL DEFAULT false,
+  is_not_back boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, member_id)
 );
 CREATE INDEX attendance_present ON plenum.attendance (meeting_id) WHERE left_at IS NULL;
@@ -735,6 +748,7 @@ CREATE TABLE plenum.roll (
   weight numeric(18,6) NOT NULL DEFAULT 1,
   is_voteless boolean NOT NULL DEFAULT false,
   struck_too_late boolean NOT NULL DEFAULT false,
+  place_of bigint,
   PRIMARY KEY (meeting_id, member_id),
   CHECK (weight >= 0::numeric)
 );
@@ -747,6 +761,10 @@ CREATE TABLE plenum.roll_change (
   entitled boolean NOT NULL,
   reason text NOT NULL,
   changed_at timestamp with time zone DEFAULT now(),
+  replaces bigint,
+  former_weight numeric(18,6),
+  after_item integer,
+  after_poll integer,
   PRIMARY KEY (id)
 );
 CREATE INDEX roll_change_meeting ON plenum.roll_change (meeting_id);

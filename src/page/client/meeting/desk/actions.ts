@@ -598,7 +598,7 @@ function forChair(state: State, phase: Phase): Actions {
         ? { main: anotherQuestion(null), links: [goOn(state, now)] }
         : { main: goOn(state, now), links: [anotherQuestion(null)] }
     case 'silent':
-      return { main: wasAdjourned(phase.minutes), beside: everybodyStayed, links: [] }
+      return { main: wasAdjourned(phase.minutes), apart: everybodyStayed, links: [] }
     case 'adjourned':
       return { main: { says: 'do.resume', give: [{ type: 'resume' }], set: { picked: null } }, links: [] }
     case 'item':

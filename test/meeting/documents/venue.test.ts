@@ -35,7 +35,7 @@ async function minutesOf(plan: object, held?: string) {
 
 test('a meeting in a hall has the words of a hall', async () => {
   const { short, full } = await minutesOf({ place: 'The boathouse', call: '' })
-  assert.match(short, /online and in the hall.*Secret ballot: 4 for, 1 against/)
+  assert.match(short, /cast electronically or by hand.*Secret ballot: 4 for, 1 against/)
   assert.match(full, /Bo yes throughout \(in the hall, on paper\)/)
 })
 
@@ -52,7 +52,7 @@ for (const { title, plan, held } of [
 ])
   test(`a meeting that was online by ${title} has no hall`, async () => {
     const { short, full } = await minutesOf(plan, held)
-    assert.match(short, /online and by hand.*Secret ballot, on paper: 4 for/)
+    assert.match(short, /cast electronically or by hand.*Secret ballot, on paper: 4 for/)
     assert.match(full, /Bo yes throughout \(recorded as present\)/)
     assert.doesNotMatch(short + full, /\bhall\b/)
   })

@@ -49,6 +49,8 @@ export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   ) => Soon<Due<Write, Fact, Answer> | null>
   /** When to call `due` next; null if nothing is scheduled. */
   nextDue: (view: View, postponed: Postponed) => Millis | null
+  /** Why the view has to be read anew, and due work done, before the next job; null if it holds. */
+  outdated?: (view: View) => string | null
 }
 
 /** The database no longer matches the view: the commit was rolled back, and the view must be reloaded. */

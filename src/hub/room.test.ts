@@ -3,6 +3,7 @@ import { after, test } from 'node:test'
 import postgres from 'postgres'
 import { movedState } from '../db/schema.ts'
 import { Room } from './room.ts'
+import { watchSleep } from './sleep.ts'
 import { Conflict, type FailurePolicy, RoomClosed } from './room-rules.ts'
 
 const lost = Object.assign(new Error('lost'), { code: 'ECONNRESET' })
@@ -23,7 +24,10 @@ const rooms: { close: () => void }[] = []
 after(() => rooms.forEach((room) => room.close()))
 
 /** Creates a room of words that records its writes and broadcasts, with scripted commit results. */
-function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = Infinity } = {}) {
+function play(
+  onUnknown: FailurePolicy,
+  { view = [] as string[] | null, batch = Infinity, outdated = undefined } = {},
+) {
   const seen: string[] = []
   const commits: (Error | null)[] = []
   const stored: string[] = []
@@ -58,6 +62,7 @@ function play(onUnknown: FailurePolicy, { view = [] as string[] | null, batch = 
             }
           : null,
       nextDue: () => null,
+      outdated,
     },
     store: {
       load: () => {
@@ -265,4 +270,22 @@ test('jobs overtake others if the rules say so, but never overtake exclusive wor
   room.push('quick 3')
   await Promise.all([alone, room.drain()])
   assert.deepEqual(stored, ['slow', 'quick 1', 'quick 2', 'slow', 'slow', 'alone', 'quick 3'])
+})
+
+test('after the machine has slept, the view is read anew and due work done before the next job, once', async () => {
+  let wall = 0
+  const hasSlept = watchSleep(
+    () => 0,
+    () => wall,
+  )
+  const { say, stored } = play('reload', { outdated: () => (hasSlept() ? 'slept' : null) })
+  stored.push('last vote')
+  wall += 59_000
+  await say('early')
+  stored.push('last vote')
+  wall += 2000
+  await say('morning')
+  stored.push('last vote')
+  await say('noon')
+  assert.deepEqual(stored, ['last vote', 'early', 'last vote', 'end', 'morning', 'last vote', 'noon'])
 })

@@ -191,6 +191,10 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     this.#stall.begin()
     let done = 0
     try {
+      if (this.#dropsOutdatedView()) {
+        await this.#loadAhead()
+        await this.#doDue()
+      }
       done = await this.#doRun(jobs)
       this.#finished = done
       await this.#doDue()
@@ -200,6 +204,13 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     }
     if (!this.#closed) this.#schedule(done)
     return done
+  }
+
+  #dropsOutdatedView(): boolean {
+    const { rules, replica } = this.#deps
+    const reason = replica.view && rules.outdated?.(replica.view)
+    if (reason) this.#invalidate(new Conflict(reason))
+    return Boolean(reason)
   }
 
   /** `queued` is the live queue and grows across awaits, so it is read again after a failure. */

@@ -9,6 +9,7 @@ import { SharedRoom } from '../../hub/nodes/shared-room.ts'
 import type { Replica } from '../../hub/replica.ts'
 import { Room, type RoomDeps } from '../../hub/room.ts'
 import type { RoomRules } from '../../hub/room-rules.ts'
+import { watchSleep } from '../../hub/sleep.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { closingOf } from '../parts/ballot/state.ts'
 import type { Client } from './client.ts'
@@ -71,7 +72,7 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
     const hooks = { ...options.hooks, ...others }
     const sealer = openSealer({ ...options, push: (job) => room.push(job) })
     const room = new Room<Meeting, Job, Write, Committed, Fact, Answer>({
-      rules: ownerRules(timing, heldUntil),
+      rules: ownerRules(timing, heldUntil, watchSleep(clock)),
       ...options,
       hooks: {
         ...hooks,
@@ -113,12 +114,15 @@ export function openOwnerHalf(options: OwnerHalfOptions): OwnerHalf<Job> & { rea
 function ownerRules(
   timing: Timing,
   heldUntil: (meeting: Meeting) => Millis,
+  hasSlept: () => boolean,
 ): RoomRules<Meeting, Job, Write, Committed, Fact, Answer> {
   return {
     batch,
     prioritize,
     decide: (meeting, run, now) => inSteps(() => decideRun(meeting, run, now, timing), nextTurn),
     facts: factsOf,
+    // A break is as long as the database says. A running poll keeps the time that it had left.
+    outdated: ({ poll }) => (!poll && hasSlept() ? 'the machine has slept' : null),
     declined(meeting, run, error) {
       if (error instanceof BackgroundFrozen) return declineWrite(run, refuse('backgroundFrozen'))
       // Only the invitation's own words are checked as they are written.

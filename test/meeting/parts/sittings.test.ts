@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { resolve } from 'node:path'
 import { after, test } from 'node:test'
 import { systemLine } from '../../../src/meeting/model/lines.ts'
 import { signingFlags } from '../../releases/evening.ts'
@@ -170,4 +171,15 @@ test('if everybody stayed, the chair is not asked again after a restart', async 
   await congress.restart()
   await congress.give(decide(2))
   assert.equal((await congress.finish()).file.facts.adjournments, undefined)
+})
+
+test('a night counts although the server’s laptop was closed', async () => {
+  const congress = await openCongress()
+  club.env = { NODE_OPTIONS: `--require=${resolve('test/support/overslept.cjs')}` }
+  await congress.restart()
+  await congress.give(adjourn)
+  await passNight(club.db.sql, congress.id)
+  club.plenum.signal('SIGURG')
+  await congress.give(inHall(ed), resume)
+  assert.match(await ask(congress.desk, carry(2)), /quorum/)
 })

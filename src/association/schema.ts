@@ -399,6 +399,9 @@ export const associationSchema: DoorSchema = {
     168: `
   select plenum.watch_table('plenum.assembly', '{meeting_id}',
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item}')`,
+    173: `
+  select plenum.watch_table('plenum.assembly', '{meeting_id}',
+    '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

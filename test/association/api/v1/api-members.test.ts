@@ -105,6 +105,7 @@ test('the count is held if the token of a candidate takes a rival off the ballot
     inCharge: ['ADA-L'],
     opens: `${inHours(48)}:00Z`,
     nominationsUntil: `${inHours(24)}:00Z`,
+    terms: { names: 'shown' },
     questions: [{ kind: 'election', question: 'Treasurer', election: { method: 'limited', seats: 1 } }],
   })
   const vote = await followVote(club, meeting.id)

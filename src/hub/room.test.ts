@@ -26,7 +26,7 @@ after(() => rooms.forEach((room) => room.close()))
 /** Creates a room of words that records its writes and broadcasts, with scripted commit results. */
 function play(
   onUnknown: FailurePolicy,
-  { view = [] as string[] | null, batch = Infinity, outdated = undefined } = {},
+  { view = [] as string[] | null, batch = Infinity, outdated = () => null } = {},
 ) {
   const seen: string[] = []
   const commits: (Error | null)[] = []

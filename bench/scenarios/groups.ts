@@ -35,6 +35,11 @@ async function measure(stage: Stage, size: number): Promise<[step: string, cpu: 
     for (const from of [size / 2, 0])
       await club.ok('PUT', `/groups/${full.id}`, { members: full.members.slice(from) })
   })
+  await meter.measure('20 single seats', async () => {
+    for (const member of full.members.slice(1, 11))
+      for (const change of [{ leaving: [member] }, { seats: [{ member }] }])
+        await club.ok('PUT', `/groups/${full.id}/seats`, change)
+  })
   await meter.measure('open', () => vote.begin())
   await meter.measure('20 votes', async () => {
     for (const member of full.members.slice(0, 20)) await vote.cast(member, 0)

@@ -19,6 +19,7 @@ import * as v from 'valibot'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
 import { type Actor, logLinks } from '../secretariat/keys/log.ts'
+import { storeChosen } from '../secretariat/keys/settle.ts'
 import { beginLog } from './link-log.ts'
 import { storeEnd } from './long-votes.ts'
 import { noGroup, Refusal } from './refusal.ts'
@@ -118,7 +119,7 @@ export const isSameNotice = (known: MeetingData, { title, when, until, members, 
     ? group === known.group
     : String(known.members) === String(members?.toSorted((a, b) => a - b) ?? null))
 
-/** Stores what the members are told beforehand, and who they are. */
+/** Stores what the members are told beforehand, and who they are. Those of a group follow with `giveKeys`. */
 async function storeNotice(
   tx: ISql,
   id: number,
@@ -132,16 +133,16 @@ async function storeNotice(
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
   const isLong = await storeEnd(tx, id, until ?? null, known)
   await storeZone(tx, id, zone)
-  await tx`delete from membership_meeting_members where meeting_id = ${id}`
   await tx`delete from plenum.meeting_group where meeting_id = ${id}`
   if (group) {
     const { count } =
       await tx`insert into plenum.meeting_group select ${id}, id, name from plenum.member_group where id = ${group}`
     if (count === 0) throw noGroup()
-  } else if (members !== null)
-    await tx`
-      insert into membership_meeting_members (meeting_id, member_id)
-      select ${id}, member_id from plenum.member where member_id in (select unnest(${isLong ? members : [...members, ...chairs]}::int[]))`
+  } else {
+    const chosen = members && !isLong ? [...members, ...chairs] : (members ?? [])
+    const known = tx`select member_id from plenum.member intersect select unnest(${chosen}::int[])`
+    await storeChosen(tx, id, known)
+  }
 }
 
 /** Also gives everybody their key, because who is invited depends on who is in charge. */

@@ -83,16 +83,19 @@ export async function replaceMembers(
   members: readonly number[],
   organiser: Actor,
 ): Promise<void> {
-  const moved = await tx<{ id: number }[]>`
-    with was as (select member_id id from plenum.group_member where group_id = ${group}), will as (select unnest(${members}::int[]) id)
-    (table was except table will) union (table will except table was)`
   await tx`
     delete from plenum.seat where group_id = ${group} and member_id not in (
       select member_id from plenum.group_member where group_id = ${group} intersect select unnest(${members}::int[]))`
-  await tx`delete from plenum.group_member where group_id = ${group}`
-  await tx`
-    insert into plenum.group_member (group_id, member_id)
-    select ${group}, id from (select member_id id from plenum.member intersect select unnest(${members}::int[])) known`
+  const moved = await tx<{ id: number }[]>`
+    with was as (select member_id from plenum.group_member where group_id = ${group}), will as (select unnest(${members}::int[])),
+      gone as (
+        delete from plenum.group_member where group_id = ${group} and member_id = any(array(table was except table will))
+        returning member_id id),
+      come as (
+        insert into plenum.group_member (group_id, member_id)
+        select ${group}, member_id from plenum.member where member_id = any(array(table will except table was))
+        returning member_id id)
+    table gone union all table come`
   await requireLimits(tx)
   await giveKeys(tx, organiser, { members: moved.map(({ id }) => id) })
 }

@@ -109,14 +109,25 @@ export const mayNeedKeys = (sql: ISql, members: readonly number[]): PendingQuery
   where ${isInScope(sql, members)} and ${wentElsewhere(sql, sql`e.email`)}
   union select meeting_id from plenum.suspended_key where ${isInScope(sql, members)}`
 
+/** Makes those whom `members` selects the ones that a meeting is for. It writes only those who come or go. */
+export async function storeChosen(
+  tx: ISql,
+  meeting: number,
+  members: PendingQuery<Row[]>,
+  scope: MemberScope = null,
+): Promise<void> {
+  await tx`
+    with wanted as (select member_id from (${members}) m where ${isInScope(tx, scope)}),
+      chosen as (select member_id from membership_meeting_members where meeting_id = ${meeting} and ${isInScope(tx, scope)}),
+      gone as (delete from membership_meeting_members where meeting_id = ${meeting} and member_id = any(array(table chosen except table wanted)))
+    insert into membership_meeting_members (meeting_id, member_id) select ${meeting}, member_id from (table wanted except table chosen) come`
+}
+
 /** Gives a meeting that is for a group the group's present name and members. */
 export async function followBody(tx: ISql, meeting: number, scope: MemberScope): Promise<void> {
   const [group] = await tx<{ id: number }[]>`
     update plenum.meeting_group set name = g.name from plenum.member_group g where meeting_id = ${meeting} and g.id = group_id returning g.id`
   if (!group) return
-  await tx`
-    with wanted as (select member_id from plenum.group_member where group_id = ${group.id} and ${isInScope(tx, scope)}),
-      chosen as (select member_id from membership_meeting_members where meeting_id = ${meeting} and ${isInScope(tx, scope)}),
-      gone as (delete from membership_meeting_members where meeting_id = ${meeting} and member_id = any(array(table chosen except table wanted)))
-    insert into membership_meeting_members (meeting_id, member_id) select ${meeting}, member_id from (table wanted except table chosen) come`
+  const members = tx`select member_id from plenum.group_member where group_id = ${group.id}`
+  await storeChosen(tx, meeting, members, scope)
 }

@@ -88,3 +88,27 @@ test('asking whether one member is invited agrees with the whole list', async ()
       assert.deepEqual([...each], [...all])
     }
 })
+
+test('a change of one member of a group or a meeting writes no rows of the others', async () => {
+  const club = await sharedAssociation()
+  const [ada, bo, cy, di] = await club.addMembers(['Ada', 'Bo', 'Cy', 'Di'].map((name) => ({ name })))
+  const { id: group } = await club.ok('POST', '/groups', { name: 'Crew', members: [ada, bo, cy] })
+  const ofGroup = await club.schedule(ada, { group })
+  const ofChosen = await club.schedule(ada, { members: [ada, bo, cy] })
+  const versionsOf = async (member: number): Promise<string[]> => {
+    const rows = await club.db.sql`
+      select xmin::text from plenum.group_member where member_id = ${member}
+      union all select xmin::text from membership_meeting_members where member_id = ${member} order by 1`
+    return rows.map(({ xmin }) => xmin)
+  }
+  const change = async (id: number, fields: object): Promise<void> => {
+    const meeting = await club.ok('GET', `/meetings/${id}`)
+    await club.ok('PUT', `/meetings/${id}`, { ...meeting, chairs: [ada], ...fields })
+  }
+  const before = await versionsOf(bo)
+  await club.ok('PUT', `/groups/${group}/seats`, { seats: [{ member: di }], leaving: [cy] })
+  await change(ofGroup, { title: 'Renamed', members: null })
+  await change(ofChosen, { members: [ada, bo, di] })
+  assert.deepEqual(await versionsOf(bo), before)
+  assert.deepEqual([before.length, (await versionsOf(cy)).length, (await versionsOf(di)).length], [3, 0, 3])
+})

@@ -75,20 +75,25 @@ export async function readActivity(sql: ISql, filter: ActivityFilter, limit: num
     order by a.id desc limit ${limit}`
 }
 
-/** An entry's changes, or only those of one `member`. `last` is the one before the first that is wanted. */
+/** Up to `limit` changes of each entry, or only those of one `member`. `last` is the one before the first that is wanted. */
 export async function readChanges(
   sql: ISql,
-  entry: StoredEntry,
+  entries: readonly StoredEntry[],
   { member }: ActivityFilter,
   limit: number,
   last?: StoredChange,
-): Promise<StoredChange[]> {
-  if (entry.changes === 0) return []
-  return await sql<StoredChange[]>`
-    select subject, key, label, ${memberName(sql)} "memberName", before, after from plenum.activity_change
-    where activity_id = ${entry.id} and (subject, key) > (${last?.subject ?? ''}, ${last?.key ?? ''})
-      and ${member === undefined ? sql`true` : sql`member = ${member}`}
-    order by subject, key limit ${limit}`
+): Promise<Map<number, StoredChange[]>> {
+  const rows = await sql<(StoredChange & { entry: number })[]>`
+    select entry::float8, subject, key, label, ${memberName(sql)} "memberName", before, after
+    from unnest(${entries.map(({ id }) => id)}::bigint[]) entry, lateral (
+      select * from plenum.activity_change
+      where activity_id = entry and (subject, key) > (${last?.subject ?? ''}, ${last?.key ?? ''})
+        and ${member === undefined ? sql`true` : sql`member = ${member}`}
+      order by subject, key limit ${limit}) c
+    order by subject, key`
+  const changes = new Map(entries.map(({ id }): [number, StoredChange[]] => [id, []]))
+  for (const { entry, ...change } of rows) changes.get(entry)?.push(change)
+  return changes
 }
 
 /** Everybody who has an entry. The query jumps from one to the next in the index. */

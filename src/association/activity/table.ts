@@ -15,9 +15,19 @@ import {
 } from './read.ts'
 import { type ActivityTexts, fieldName, fieldValue } from '../../secretariat/activity/field-words.ts'
 import { columnSentences, rowSentences, subjectOf, type Telling } from './sentences.ts'
-import { actorName, type LogWording, readLogWording, readTelling, sentenceOf } from './words.ts'
+import {
+  actorName,
+  type LogWording,
+  readLogWording,
+  readToldEntries,
+  sentenceOf,
+  type ToldEntry,
+} from './words.ts'
 
-const batch = 500
+const batch = 100
+/** So many changes of each entry are read with its batch. Few entries have more. */
+const firstChanges = 20
+const furtherChanges = 500
 
 function cellsOf(change: StoredChange, telling: Telling): string[][] {
   const { t } = telling
@@ -41,22 +51,23 @@ function cellsOf(change: StoredChange, telling: Telling): string[][] {
 
 async function* rowsOf(
   sql: ISql,
-  entry: StoredEntry,
+  first: ToldEntry,
   filter: ActivityFilter,
   wording: LogWording,
 ): AsyncGenerator<string> {
   const { t } = wording
+  const { entry } = first
   const { id, at, actor, act, title, reason } = entry
   const head = [id, at, actorName(actor, t), act, sentenceOf(entry, t), title ?? '', reason ?? '']
-  yield row(...head, '', '', '', '', '')
-  let changes: StoredChange[] = []
-  do {
-    changes = await readChanges(sql, entry, filter, batch, changes.at(-1))
-    const telling = await readTelling(sql, entry, changes, wording)
-    yield changes
-      .flatMap((change) => cellsOf(change, telling).map((cells) => row(...head, ...cells)))
-      .join('')
-  } while (changes.length === batch)
+  const changeRows = ({ changes, telling }: ToldEntry): string =>
+    changes.flatMap((change) => cellsOf(change, telling).map((cells) => row(...head, ...cells))).join('')
+  yield row(...head, '', '', '', '', '') + changeRows(first)
+  let last = first.changes[firstChanges - 1]
+  while (last) {
+    const changes = await readChanges(sql, [entry], filter, furtherChanges, last)
+    yield* (await readToldEntries(sql, [entry], changes, wording)).map(changeRows)
+    last = changes.get(id)?.[furtherChanges - 1]
+  }
 }
 
 export async function* activityTable(
@@ -85,7 +96,9 @@ export async function* activityTable(
   let entries: StoredEntry[] = []
   do {
     entries = await readActivity(sql, { ...filter, before: entries.at(-1)?.id ?? filter.before }, batch)
-    for (const entry of entries) yield* rowsOf(sql, entry, filter, wording)
+    const changes = await readChanges(sql, entries, filter, firstChanges)
+    for (const told of await readToldEntries(sql, entries, changes, wording))
+      yield* rowsOf(sql, told, filter, wording)
   } while (entries.length === batch)
   let earlier: ShownEntry[] = []
   do {

@@ -57,27 +57,29 @@ export const readLogWording = async (sql: ISql, t: ActivityTexts): Promise<LogWo
   zone: await readZone(sql, (await readSettings(sql)).zone ?? 'UTC'),
 })
 
-export const readTelling = async (
-  sql: ISql,
-  entry: StoredEntry,
-  changes: readonly StoredChange[],
-  wording: LogWording,
-): Promise<Telling> => ({
-  ...wording,
-  entry,
-  members: await readMemberNames(sql, idsIn(changes, 'members')),
-  groups: await readGroupNames(sql, idsIn(changes, 'group')),
-})
+/** An entry with some of its changes, and what their sentences need. */
+export type ToldEntry = Readonly<{ entry: StoredEntry; changes: readonly StoredChange[]; telling: Telling }>
 
-async function showEntry(
+/** Looks up the names that the changes of all these entries need. */
+export async function readToldEntries(
   sql: ISql,
-  entry: StoredEntry,
-  filter: ActivityFilter,
+  entries: readonly StoredEntry[],
+  changes: ReadonlyMap<number, StoredChange[]>,
   wording: LogWording,
-): Promise<ShownEntry> {
-  const { t } = wording
+): Promise<ToldEntry[]> {
+  const all = [...changes.values()].flat()
+  const members = await readMemberNames(sql, idsIn(all, 'members'))
+  const groups = await readGroupNames(sql, idsIn(all, 'group'))
+  return entries.map((entry) => ({
+    entry,
+    changes: changes.get(entry.id) ?? [],
+    telling: { ...wording, entry, members, groups },
+  }))
+}
+
+function showEntry({ entry, changes, telling }: ToldEntry, filter: ActivityFilter): ShownEntry {
+  const { t } = telling
   const { id, at, act, title, reason, told, untold } = entry
-  const changes = await readChanges(sql, entry, filter, shownChanges)
   const isWhole = filter.member === undefined
   const framed = (lines: string[]): string[] =>
     [
@@ -95,7 +97,7 @@ async function showEntry(
     title,
     actor: withoutDirections(actorName(entry.actor, t)),
     sentence: withoutDirections(sentenceOf(entry, t)),
-    details: framed(sentencesOf(changes, await readTelling(sql, entry, changes, wording))),
+    details: framed(sentencesOf(changes, telling)),
     lines: framed(changes.flatMap((change) => linesOf(change, t))),
     more: isWhole ? entry.changes - changes.length : 0,
   }
@@ -108,8 +110,8 @@ export async function showActivity(
   t: ActivityTexts,
 ): Promise<ActivityPage> {
   const stored = await readActivity(sql, filter, limit + 1)
-  const wording = await readLogWording(sql, t)
-  const entries: ShownEntry[] = []
-  for (const entry of stored.slice(0, limit)) entries.push(await showEntry(sql, entry, filter, wording))
-  return { entries, hasMore: stored.length > limit }
+  const shown = stored.slice(0, limit)
+  const changes = await readChanges(sql, shown, filter, shownChanges)
+  const told = await readToldEntries(sql, shown, changes, await readLogWording(sql, t))
+  return { entries: told.map((one) => showEntry(one, filter)), hasMore: stored.length > limit }
 }

@@ -112,6 +112,8 @@ export const seatRoutes = [
           if (change.base && !change.joins && !seat) throw noMember()
           return mergeSave(SeatFields, seat ?? {}, change)
         })
+        const meetings = new Set([...seats.map(({ electedIn }) => electedIn), body.after?.meeting])
+        for (const meeting of meetings) if (typeof meeting === 'number') await lockMeeting(tx, meeting)
         await storeSeats(tx, group, { seats, leaving: body.leaving }, caller.name)
         if (body.after) await storeSeating(tx, group, body.after)
       }),

@@ -81,7 +81,7 @@ export async function storeSeating(
 ): Promise<void> {
   await tx`
     insert into plenum.seating (meeting_id, group_id, winners)
-    select id, ${group}, ${JSON.stringify(winners)}::text::jsonb from membership_meeting where id = ${meeting}
+    values (${meeting}, ${group}, ${JSON.stringify(winners)}::text::jsonb)
     on conflict (meeting_id, group_id) do update set winners = excluded.winners`
 }
 

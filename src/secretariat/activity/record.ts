@@ -60,9 +60,12 @@ const repeatedActs = new Set<Act>([
   'imported',
   'settingsChanged',
   'memberChanged',
+  'groupChanged',
+  'roleChanged',
   'organiserAccountChanged',
   'meetingChanged',
   'planChanged',
+  'wordingChanged',
   'runOffAdded',
   'prepared',
 ])

@@ -42,6 +42,14 @@ test('co-opting, correcting and resigning are in the activity log', async () => 
   assert.deepEqual(await seatsOf(group), ['Bo'])
 })
 
+test('a save that is repeated leaves no second entry', async () => {
+  const group = await makeGroup('Repeated')
+  await seat(group, { member: bo, office: 'Warden' })
+  const before = await club.ok('GET', '/activity')
+  await seat(group, { member: bo, office: 'Warden' })
+  assert.deepEqual(await club.ok('GET', '/activity'), before)
+})
+
 test('bad seats are refused, and nothing is stored', async () => {
   const group = await makeGroup('Refused')
   for (const [body, status, cause] of [
@@ -51,6 +59,8 @@ test('bad seats are refused, and nothing is stored', async () => {
     [{ seats: [{ member: ada, office: 'x'.repeat(201) }] }, 400, /office/],
     [{ seats: [{ member: ada }], leaving: [ada] }, 400, /seats/],
     [{ seats: [{ member: ada }, { member: 9999 }] }, 404, /noMember/],
+    [{ seats: [{ member: ada, electedIn: 9999 }] }, 404, /no meeting 9999/],
+    [{ seats: [{ member: ada }], after: { meeting: 9999, winners: [] } }, 404, /no meeting 9999/],
   ] as const) {
     const reply = await club.call('PUT', `/groups/${group}/seats`, body)
     assert.equal(reply.status, status, reply.text)

@@ -51,6 +51,9 @@ export async function storePaper(
   return { id, item, name, bytes: body.length, sha256, isFiledLater }
 }
 
+/** A paper was removed or replaced while it was read. That is no fault of the server. */
+export class PaperRemoved extends Error {}
+
 /** Reads a paper. Each query runs through `read`, and no connection is held between two of them. */
 export async function* readPaper(
   sql: ISql,
@@ -63,7 +66,7 @@ export async function* readPaper(
       () => sql<{ body: Buffer }[]>`
         select body from ${sql(table)} where attachment_id = ${id} and start = ${start}`,
     )
-    if (!piece) throw new Error('the paper was removed')
+    if (!piece) throw new PaperRemoved('the paper was removed')
     start += piece.body.length
     yield piece.body
   }

@@ -9,6 +9,7 @@ import { stackOf } from '../../edge/log/log.ts'
 import { fieldBounds, JsonExcess, nameField, parseJson } from '../../edge/text/json.ts'
 import { findOversize } from '../../edge/text/oversize.ts'
 import type { Edge } from '../../hub/door.ts'
+import { PaperRemoved } from '../../secretariat/papers.ts'
 import type { Log } from '../events.ts'
 import type { AssociationConfig } from '../flags.ts'
 import { limits } from '../list/remark.ts'
@@ -97,7 +98,8 @@ export function streamedAnswer(
     onRead: () => connectionLimits.requested(socket),
     // Abort the response, so that nobody mistakes a part for the whole.
     onError(error) {
-      log({ level: 'error', event: 'unexpected', where, error: stackOf(error) })
+      if (!(error instanceof PaperRemoved))
+        log({ level: 'error', event: 'unexpected', where, error: stackOf(error) })
       socket.destroy()
     },
   })

@@ -2,7 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import { minutesReaders, deskUsers } from '../../access/caller.ts'
 import { readConvening } from '../preparation/convening.ts'
 import { clubRulesFile, readClubRules } from '../../secretariat/club-rules.ts'
-import { listPapers, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
+import { listPapers, PaperRemoved, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { readVoidVotes } from '../store/load.ts'
 import { readNextTerms } from '../store/next-terms.ts'
@@ -21,7 +21,7 @@ function pdfAnswer(
   const body = streamOf(pieces, {
     onRead: () => connectionLimits.requested(socket),
     onError(error) {
-      readers.failed(caller.meeting, error)
+      if (!(error instanceof PaperRemoved)) readers.failed(caller.meeting, error)
       socket.destroy()
     },
   })

@@ -123,3 +123,11 @@ test('each tick does what it says, and loses no word', () => {
     assert.deepEqual(wordsIn([...kept, ...after.out].join(' ')), wordsIn(text), context)
   }
 })
+
+test('wrapped lines count towards the limit', () => {
+  const wrapped = 'and the fees of all those who have joined the club in the\n'.repeat(20)
+  const { text, read } = readPasted(`Agenda\n1. Welcome\n2. Report on the boats ${wrapped}3. AOB`)
+  const { lines, rows } = pastedOutline(text, read, 23)
+  assert.deepEqual([lines.length, rows.size], [4, 23])
+  assert.equal(pastedOutline(text, read, 22), null)
+})

@@ -51,23 +51,26 @@ function keyed(lines: readonly PlacedLine[]): PastedLine[] {
   return lines.map((line) => ({ ...line, key: keyOf(line.title) }))
 }
 
-/** Without an invitation, no line begins an item yet. Null if there are more than `maxLines`. */
+/** Without an invitation, no line begins an item yet. Null if there are more than `maxLines` rows. */
 export function pastedOutline(
   text: string,
   invitation: Invitation | null,
   maxLines = Infinity,
 ): Outline | null {
   const lines = withLastText(outlineOf(text, invitation ?? { items: [], from: 1, to: 0, leftOut: 0 }))
-  if (lines.length > maxLines) return null
   const sources = linesOf(text)
+  const sourcesOf = ({ line, end, written }: PlacedLine): Line[] => {
+    const own = sources.slice(line - 1, end).filter((source) => source.text !== '')
+    // The foot of a page was read as an empty line.
+    return own.length > 0 ? own : [lineOf(written, line)]
+  }
+  if (lines.flatMap(sourcesOf).length > maxLines) return null
   const arranged = placeLines(keyed(lines), () => ({}))
   const further = [...furtherItems(lines, arranged, sources), ...linesAtGaps(lines, sources)]
   const keyOf = keyMaker()
   const rows = lines.flatMap((line, at) => {
-    const own = sources.slice(line.line - 1, line.end).filter((source) => source.text !== '')
     const level = [arranged[at], line].find(isItem)?.place ?? null
-    // The foot of a page was read as an empty line.
-    return (own.length > 0 ? own : [lineOf(line.written, line.line)]).map((source, part) => ({
+    return sourcesOf(line).map((source, part) => ({
       key: `line ${keyOf(source.text)}`,
       source,
       level: part === 0 ? level : null,

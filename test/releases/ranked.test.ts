@@ -36,6 +36,16 @@ test('an STV result that 0.8.0 has published keeps its words and figures, until 
   assert.deepEqual(withoutProse(again), withoutProse(released))
 })
 
+test('`hasCounts` adds the stages to a result that 0.8.0 has published', async (t) => {
+  const name = `ranked-${schemaOf080}`
+  const [{ id }] = leftBy(name).meetings
+  const club = await upgrade(t, name, voteFlags)
+  const path = `/meetings/${id}/published`
+  const { result } = await club.ok('GET', path)
+  await club.ok('PUT', path, { code: result.code, hasCounts: true })
+  assert.match((await club.request('GET', `/result/${id}`, {})).text, /Elected at stage 4/)
+})
+
 test('an STV result that 0.9.0 has published keeps its count', async (t) => {
   const name = `ranked-${schemaOf090}`
   const left = leftBy(name)

@@ -35,6 +35,7 @@ export const publishingRoutes = [
     body: v.object({ code: v.string(), hasCounts: v.optional(v.boolean(), false) }),
     handle: ({ transaction, params: { meeting }, body: { code, hasCounts } }) =>
       transaction(async (tx) => {
+        if (hasCounts) await listRankedCounts(tx, meeting)
         await lockMeeting(tx, meeting)
         if ((await readResult(tx, meeting, 'en'))?.code !== code)
           throw new Refusal(

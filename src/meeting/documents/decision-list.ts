@@ -251,7 +251,7 @@ export const listDecisions = threaded('listDecisions', async (tx: ISql, meeting:
       as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb, worded jsonb, ranked jsonb, "hasCorrection" boolean)`
 })
 
-/** Lists a meeting again if its ranked counts were listed before 0.9.0. That gives it today's words, so it must not be public. */
+/** Lists a meeting again if its ranked counts were listed before 0.9.0. That gives it today's words, so only an organiser's preview or publishing may do it. */
 export async function listRankedCounts(tx: ISql, meeting: number): Promise<void> {
   const { count } = await tx`
     update plenum.minutes set is_listed = false where (meeting_id, version) in (

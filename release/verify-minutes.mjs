@@ -141,7 +141,7 @@ function checkExtract(file, digest, { key, code }) {
       isUnsigned
         ? 'It is not signed'
         : `It is signed by key ${short(sha256(Buffer.from(extract.key, 'base64url'))).slice(0, 19)}${whose}`,
-      `An extract of ${quoted(extract.meeting.name)} has no votes to count again. For that, check the minutes with the code ${short(extract.minutes)} and the digest ${short(extract.digest)}`,
+      `An extract of ${quoted(extract.meeting.name)} has no votes to count again. For that, check the minutes with the check code ${short(extract.digest)}, in the version with the code ${short(extract.minutes)}`,
       ...(isOwn ? [`${digest} is the code of this extract`] : []),
       ...(isSource ? [`The extract names ${digest} as its source; only its signature vouches for that`] : []),
     ]

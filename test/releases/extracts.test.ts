@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { digestText } from '../../src/meeting/parts/ballot/texts.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 import { listDumps } from './dump-files.ts'
 import { leftBy } from './saved-votes.ts'
@@ -15,4 +16,6 @@ for (const schema of schemas)
       const { status, texts } = await verifyBoth(file, { digest: code, key: file.extract.key })
       assert.equal(status, 0, texts.join('\n'))
       for (const text of texts) assert.match(text, /igned by key.*is the code of this extract/s)
+      const checkCode = digestText(file.extract.digest)
+      for (const text of texts) assert.ok(text.includes(`the check code ${checkCode}`), text)
     })

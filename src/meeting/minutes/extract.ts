@@ -54,7 +54,7 @@ export function checkExtract(
   if (!v.is(ExtractFields, input))
     return { checks: [{ check: 'form', ok: false, text: 'The extract is damaged' }] }
   const { extract, signature } = input
-  const source = `the minutes with the code ${digestText(extract.minutes)} and the digest ${digestText(extract.digest)}`
+  const source = `the minutes with the check code ${digestText(extract.digest)}, in the version with the code ${digestText(extract.minutes)}`
   const signed = checkSignature(extract, signature)
   const keyChecks = checkKey(extract, key)
   const isSound = signed.ok === true && keyChecks.every(({ ok }) => ok !== false)

@@ -231,7 +231,7 @@ function showLinks(sample: Sample, server: string, entrance: string): void {
   console.log(`${printedLinks(sample, server, entrance)}
 ${isOpen ? 'Everybody in your network can open that page, and be each of the sample members.' : 'For a phone, start it by npm start -- --lan.'}
 
-Ctrl-C stops everything.${sample.meeting ? ' The next start goes on with this meeting, or makes a new one once it is finished.' : ''}
+The server runs on ${isOnDeno ? 'Deno' : 'Node'}. Ctrl-C stops everything.${sample.meeting ? ' The next start goes on with this meeting, or makes a new one once it is finished.' : ''}
 All data is in ${inside.startsWith('..') ? folder : inside}.`)
 }
 

@@ -79,21 +79,13 @@ function readWithStatuses(sheet: Sheet, setup: ListSetup, today: string): ListSe
 const headingOf = ({ heading, at, samples }: ColumnReading): string =>
   heading || (at === captionColumn ? shortened(samples.join(', ')) : `#${at + 1}`)
 
-const isGuessed = ({ role, question }: ColumnReading): boolean =>
-  role === null ? Boolean(question?.isRival) : role !== 'groups'
-
-/** Groups only sort the members, until one of them means that somebody has no vote. */
-const decidesVotes = ({ role, values, choice }: ColumnReading): boolean =>
-  role !== 'groups' ||
-  Boolean(values?.all.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)) ||
-  Boolean(choice.remembered?.values.some(({ meaning }) => meaning !== 'votes'))
+const isGuessed = ({ role, question }: ColumnReading): boolean => role !== null || Boolean(question?.isRival)
 
 /** The flags that settle a column in question, or null if its question does not stop the import. */
-function flagsThatDecide(column: ColumnReading): string | null {
-  const { doubt, role, question } = column
+function flagsThatDecide({ doubt, role, question }: ColumnReading): string | null {
   if (role === 'weight') return '-decimal'
   if (doubt === 'dates') return '-dates'
-  if (doubt === 'values') return decidesVotes(column) ? '-votes, -no-vote or -left' : null
+  if (doubt === 'values') return '-votes, -no-vote or -left'
   return question?.needsAnswer || (doubt === 'rival' && question?.role === 'weight') ? '-columns' : null
 }
 

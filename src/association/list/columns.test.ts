@@ -99,6 +99,17 @@ test('ticks and categories are offered, and become groups', () => {
   assert.deepEqual(french.field('groups'), ['Bureau', 'Membres actifs'])
 })
 
+test('an unknown group is asked about, also if everybody has it or there are many', () => {
+  const many = Array.from({ length: 40 }, (_, n) => `Crew ${n}`)
+  for (const groups of [
+    ['Applicant', 'Applicant'],
+    [...many, 'Applicant'],
+  ]) {
+    const list = open(['Name;Groups', ...groups.map((group) => `Ada Berg;${group}`)].join('\n'))
+    assert.deepEqual(list.doubts(), ['Groups: values'])
+  }
+})
+
 test('a soft line break parts two groups', () => {
   assert.deepEqual(open('Name;Groups\nAda Berg;Choir\vBoard').field('groups'), ['Board; Choir'])
 })

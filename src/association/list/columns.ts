@@ -15,7 +15,7 @@ import {
   type Sheet,
 } from './types.ts'
 import { areCategories, type Question, questionAbout } from './unused.ts'
-import { type ColumnValues, fewValues, readValues } from './values.ts'
+import { type ColumnValues, readValues } from './values.ts'
 import { mayHeadOthersAddresses, roleOf } from './words.ts'
 
 /** Its words are `check.DOUBT` in the catalogue `members`. */
@@ -95,12 +95,7 @@ function findDoubt(column: Omit<ColumnReading, 'doubt'>, source: ListSource): Co
     if (question) return question.isRival ? 'rival' : 'unused'
     return origin === 'new' ? 'new' : null
   }
-  const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
-  const isWorthAsking =
-    role !== 'groups' ||
-    (unknown.length <= fewValues && values?.all.length !== 1) ||
-    unknown.some(({ meaning, isOverruled }) => meaning !== 'votes' || isOverruled)
-  if ((unknown.length > 0 && isWorthAsking) || origin === 'proposed') return 'values'
+  if (values?.all.some(({ isKnown }) => !isKnown) || origin === 'proposed') return 'values'
   if (remembered || origin === 'chosen') return null
   const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
   if (isByContent) return 'guessed'

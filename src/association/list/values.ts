@@ -34,8 +34,6 @@ export type ListedValue = ValueChoice &
     isKnown: boolean
     /** It gives the vote even to a member who had none. */
     statesVote: boolean
-    /** Its word would take the vote away, but the stored members of this group have one. */
-    isOverruled?: boolean
   }>
 
 export type ColumnValues = Readonly<{
@@ -174,7 +172,6 @@ function interpret(
     const isMark = role === 'groups' && isTick(word) && guessGroup(word) !== word
     const byWord = isMark ? 'votes' : guessMeaning(word, column, source)
     const guessed = role === 'groups' ? settleGroupMeaning(byWord, word, source) : byWord
-    const isOverruled = guessed !== byWord
     const flagged = role === null ? undefined : flaggedMeaning(word, column, source.choices)
     const given = chosen?.meaning ?? flagged ?? remembered?.meaning
     const { group } = chosen ?? remembered ?? { group: guessed === 'left' ? null : guessGroup(word) }
@@ -189,7 +186,6 @@ function interpret(
       meaning: given ?? guessed ?? 'votes',
       isKnown,
       isSettled,
-      ...(isOverruled && !isSettled && { isOverruled }),
     }
   })
   const inForce = [...read, ...kept.filter(({ key }) => !read.some((one) => one.key === key))]

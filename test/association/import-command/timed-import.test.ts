@@ -59,6 +59,7 @@ test('a guess at who votes stores nothing, and the flags that its message names 
     [two('Status', 'Active', ''), '-no-vote', 'empty'],
     [two('Membership enabled', 'yes', ''), '-left', 'empty'],
     [two('Groups', 'Past', 'Past'), '-votes', 'Past'],
+    [two('Groups', 'Members', 'Applicant'), '-no-vote', 'Applicant'],
     [two('Member since', '03/04/2020', '05/06/2021'), '-dates', 'dmy'],
     [two('Udziały', '400', '600'), '-columns', 'name,weight'],
   ]) {

@@ -176,7 +176,7 @@ test('an import sets groups and days of joining; the right list undoes a wrong o
   const file = `${await presenceFolder()}/members.csv`
   const imported = async (text: string): Promise<string> => {
     await writeFile(file, text)
-    const { code, stdout, stderr } = await own.run('import', file, '-max-gone', '2')
+    const { code, stdout, stderr } = await own.run('import', file, '-max-gone', '2', '-votes', 'Youth,Wrong')
     assert.equal(code, 0, stderr)
     return stdout
   }

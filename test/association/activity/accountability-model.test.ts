@@ -124,7 +124,8 @@ async function hold(t, acts: unknown[][], random: Random, change?: object) {
   await until(
     'the vote has ended',
     async () => {
-      if ((await phase()) === 'interrupted') await vote.as(ada, 'count', { reason: 'The time is up' })
+      if (['interrupted', 'collecting'].includes(await phase()))
+        await vote.as(ada, 'count', { reason: 'The time is up' })
       return [undefined, 'over'].includes(await phase())
     },
     60_000,

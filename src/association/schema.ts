@@ -402,6 +402,9 @@ export const associationSchema: DoorSchema = {
     173: `
   select plenum.watch_table('plenum.assembly', '{meeting_id}',
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at}')`,
+    175: `
+  select plenum.watch_table('plenum.assembly', '{meeting_id}',
+    '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -383,6 +383,9 @@ const migrations: Migrations = {
   alter table plenum.roll add place_of bigint;
   alter table plenum.roll_change add replaces bigint, add former_weight numeric(18, 6), add after_item integer, add after_poll integer`,
   172: sittingTables,
+  174: `
+  -- The members who were on the board at the opening, or null if there were none.
+  alter table plenum.assembly add opened_board integer[]`,
 }
 
 const site: ForeignTables = {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { readAssembly } from '../../src/meeting/store/assembly.ts'
 import { prepareMeeting, signedMinutes } from '../support/advance.ts'
 import { houseRules } from '../support/assembly.ts'
 import { election, makeLongVote } from '../support/long-vote.ts'
@@ -69,6 +70,20 @@ test('the minutes of a discharge name the voters who were taken off the board be
     for (const type of ['open', 'finish']) await give({ type })
     assert.equal(/taken off the board[^:]*: ([^.]+)/.exec((await signedMinutes(vote)).text)?.[1], named)
   }
+})
+
+test('a discharge bars the board of the opening, whoever is entered afterwards', async () => {
+  const [, bo, cy] = members
+  const items = [{ title: 'Discharge of the board', kind: 'motion' }]
+  const { id, give, vote } = await prepareMeeting(club, { chair, items, rules })
+  const boardOf = async () => (await readAssembly(club.db.sql, id)).parts.details.board
+  await give({ type: 'open' })
+  await club.ok('PUT', '/board', { members: [bo] })
+  assert.deepEqual(await boardOf(), [chair, cy])
+  assert.deepEqual(await club.ok('GET', '/board/discharges'), [])
+  await give({ type: 'finish' })
+  assert.equal(/taken off the board[^:]*: ([^.]+)/.exec((await signedMinutes(vote)).text)?.[1], 'Bo')
+  await club.ok('PUT', '/board', { members: [chair, cy] })
 })
 
 test('the board is whichever group was chosen, for programs, for a discharge and for its minutes', async () => {

@@ -59,16 +59,22 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
   return null
 }
 
-/** SQL for the members of the board who are invited to meeting `m`; null if there are none. */
+/** SQL for an array of those who are on the board now; null if there are none. */
+export const presentBoard = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select array_agg(member_id) from plenum.group_member where group_id = (select id from plenum.member_group where is_board))`
+
+/** SQL for the members of the board who are invited to meeting `m`; null if there are none. Its opening fixes the board. */
 export const invitedBoard = (sql: ISql): PendingQuery<Row[]> => sql`(
-  select jsonb_agg(b.member_id order by b.member_id) from plenum.group_member b join membership_membermeetingkey k using (member_id)
-  where k.meeting_id = m.id and b.group_id = (select id from plenum.member_group where is_board))`
+  select jsonb_agg(member_id order by member_id) from membership_membermeetingkey
+  where meeting_id = m.id
+    and member_id = any(coalesce((select opened_board from plenum.assembly where meeting_id = m.id), ${presentBoard(sql)})))`
 
 /** The titles of the meetings that have yet to discharge the board, and will bar whoever is on it by then. */
 export async function readDischarging(sql: ISql): Promise<string[]> {
   const items = await sql<{ name: string; title: string }[]>`
     select m.name, i.title from plenum.item i join membership_meeting m on m.id = i.meeting_id
     where m.state < 2 and i.state in ('planned', 'now') and i.kind not in ('election', 'amendment')
+      and not exists (select from plenum.assembly where meeting_id = m.id and opened_board is not null)
       and (m.state = 0 and i.draft #>> '{barredGroup,group}' = (select id::text from plenum.member_group where is_board)
         or i.draft -> 'barred' is null and not exists (select from plenum.long_vote where meeting_id = m.id))
     order by m.id`

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { lockRoll } from '../../secretariat/keys/roll-lock.ts'
 import { recordIncident } from '../incidents/store.ts'
 import { entitledWithWeights, storeWeights } from '../parts/shares/store.ts'
+import { presentBoard } from '../preparation/groups.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Annulment, Declaration, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -251,7 +252,8 @@ async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<Pa
       select ${meeting}::bigint, member_id, name, weight, is_voteless, is_voteless from (${entitledWithWeights(tx, meeting)}) entitled
       on conflict do nothing`
     const stored = await tx`
-      update plenum.assembly set roll_fixed_at = now() where meeting_id = ${meeting} and roll_fixed_at is null`
+      update plenum.assembly set roll_fixed_at = now(), opened_board = ${presentBoard(tx)}
+      where meeting_id = ${meeting} and roll_fixed_at is null`
     if (stored.count === 0) throw new Conflict('the roll was fixed elsewhere')
   }
   const people = isFixed

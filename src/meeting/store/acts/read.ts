@@ -59,7 +59,7 @@ async function readAbsences(sql: ISql, meeting: number): Promise<Absence[]> {
   return rows.map(({ absence }) => absence)
 }
 
-/** A discharge bars only the present board. */
+/** A discharge bars only the board of the opening. */
 async function readRegroupedBoard(
   sql: ISql,
   { meeting, circumstances, items }: WeighedFacts,

@@ -67,7 +67,7 @@ async function readMinuteTakers(sql: ISql, meeting: number): Promise<MinuteTaker
   return shown.flatMap(({ name, by }) => (name === by ? [] : { name: withoutDirections(name), by }))
 }
 
-/** A discharge bars only the present board, so these voters may have decided on their own. */
+/** A discharge bars only the board of the opening, so these voters may have decided on their own. */
 export async function readFormerBoard(
   sql: ISql,
   meeting: number,
@@ -96,7 +96,9 @@ export async function readFormerBoard(
     ...replaced,
   ]
   const former = await sql<{ member: number; name: string }[]>`
-    select member_id::int member, name from plenum.roll where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[]) order by name`
+    select member_id::int member, name from plenum.roll join plenum.assembly using (meeting_id)
+    where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[])
+      and member_id <> all(coalesce(opened_board, '{}')) order by name`
   return former.map(({ member, name }) => ({ member, name: withoutDirections(name) }))
 }
 

@@ -43,7 +43,7 @@ export const refusalCodes = {
   notPermitted: forPeople('Permission denied', 'an admin command from a non-admin; nothing was done'),
   tooLong: forPeople(
     'Too long, at most {max:n} characters',
-    'the limit is 500 for a reason or a note; for an item it is 200 for the title, 10,000 for the text and 20,000 for the notes',
+    'the limit is 500 for a reason or a note; for an item it is 200 for the title, 40,000 for the text and 20,000 for the notes',
   ),
   messageTooLong: forPeople('Message too long, at most {max:n} characters', '`message`: the limit is 10,000'),
   reserved: forPeople(
@@ -540,7 +540,7 @@ export const refusalCodes = {
   ),
   jointTooLong: forPeople(
     'These items are too long for one vote, at most {max:n} characters',
-    '`newpoll` with `items`: the limit is 10,000',
+    '`newpoll` with `items`: the limit is 40,000',
   ),
   itemCircle: forPeople(
     'An item cannot stand under itself, or under one of its own sub-items',
@@ -550,10 +550,10 @@ export const refusalCodes = {
     'The agenda has at most {max:n} levels',
     '`item`, `items`: the limit is 3, and amendments do not count',
   ),
-  tooManyItems: forPeople('Too many items, at most {max:n}', '`item`, `propose`: the limit is 200'),
+  tooManyItems: forPeople('Too many items, at most {max:n}', '`item`, `propose`: the limit is 400'),
   textsTooLong: forPeople(
     'The texts of all items are too long together, at most {max:n} characters',
-    '`item`, `propose`: the limit is 100,000',
+    '`item`, `propose`: the limit is 300,000',
   ),
   cannotStayOpen: forPeople(
     'An amendment, or an item that is not on the agenda, cannot stay open',
@@ -567,7 +567,7 @@ export const refusalCodes = {
   ),
   tooManyProposals: forPeople(
     'There are too many proposals already: please tell the chair yours',
-    '`propose`, when the proposals that nobody has accepted reach 50, or 50,000 characters',
+    '`propose`, when the proposals that nobody has accepted reach 150, or 150,000 characters',
   ),
   motionTooLate: forPeople(
     'The deadline for motions has passed',
@@ -575,7 +575,7 @@ export const refusalCodes = {
   ),
   proposalsWaiting: forPeople(
     'Your other proposals wait for the chair',
-    "`propose`, when three of the member's proposals are pending",
+    "`propose`, when three of the member's proposals are pending, except for a motion or an amendment within the member's allowance",
   ),
   noMotion: forPeople(
     'An amendment needs its motion',

@@ -1,4 +1,4 @@
-import { getHeapStatistics } from 'node:v8'
+import { getHeapStatistics, setFlagsFromString } from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { Channel, type Offer } from './channel.ts'
 
@@ -15,6 +15,8 @@ export const threadEndedCode = 'THREAD_ENDED'
 function heapLimits(): WorkerOptions {
   // At a stated limit, Deno 2.9 drops a message's handler without any event, so its job would hold its locks for ever.
   if ('Deno' in globalThis) return {}
+  // By itself V8 lets the heap of a thread that counts grow to four times what it holds. The flag is the whole process's.
+  setFlagsFromString('--heap-growing-percent=25')
   const maxOldGenerationSizeMb = Math.ceil(getHeapStatistics().heap_size_limit / 2 ** 20)
   return { resourceLimits: { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 12 } }
 }

@@ -1,4 +1,4 @@
-import { constants, generateKeyPairSync, publicDecrypt, randomBytes, sign } from 'node:crypto'
+import { constants, generateKeyPairSync, privateDecrypt, publicDecrypt, randomBytes, sign } from 'node:crypto'
 import { request } from 'node:http'
 import { text as textOf } from 'node:stream/consumers'
 import pLimit from 'p-limit'
@@ -38,6 +38,16 @@ async function makePlainPaper({ vote }: Checker): Promise<Paper> {
   })
   const encoded = publicDecrypt({ key: encoder.publicKey, padding: constants.RSA_NO_PADDING }, signed)
   return { pk, key, prefix: prefix.toString('base64url'), blinded: encoded.toString('base64url') }
+}
+
+/** The CPU seconds that this process needs for as many bare RSA signatures. */
+export function signingSeconds(papers: number): number {
+  const encoded = Buffer.concat([Buffer.of(0), randomBytes(255)])
+  const before = process.cpuUsage()
+  for (let n = 0; n < papers; n++)
+    privateDecrypt({ key: encoder.privateKey, padding: constants.RSA_NO_PADDING }, encoded)
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1e6
 }
 
 /** Posts on a new connection. `bytes` is all that was sent and received on it. */

@@ -6,7 +6,7 @@ import { secretRules } from '../../test/support/secret-vote.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import type { Client } from '../client.ts'
 import type { Expected } from '../crowd.ts'
-import { median } from '../process.ts'
+import { median, total } from '../process.ts'
 import { type Stage, targetOf } from '../stage.ts'
 import { Audience } from './audience.ts'
 
@@ -67,7 +67,9 @@ export class Sitting {
     // Autovacuum would do this in the weeks between the invitation and the meeting.
     await sql`analyze auth_user, membership_member, membership_meeting_members, membership_membermeetingkey`
     const own = members.slice(0, attending).map((member) => keys.get(member.id) ?? '')
-    const paths = own.map((key) => `/ws/meeting/${id}/${key}/{first}?history=newest&crowd=brief`)
+    const paths = own.map(
+      (key) => `/ws/meeting/${id}/${key}/{first}?history=newest&crowd=brief&amendments=changes`,
+    )
     const audience = new Audience(paths, nodes.map(targetOf))
     stage.after(() => Promise.resolve(audience.close()))
     const voters = members.map(({ id: member }, n) => ({
@@ -84,9 +86,9 @@ export class Sitting {
     return sitting
   }
 
-  /** The bytes that the median page has received on its socket. */
+  /** The bytes that all pages have received on their sockets. */
   received(): number {
-    return median(this.audience.clients.map(({ bytes }) => bytes))
+    return total(this.audience.clients.map(({ bytes }) => bytes))
   }
 
   chair(command: object): void {
@@ -119,18 +121,22 @@ export class Sitting {
   }
 
   /** Does what ends a question, and waits until its result is sealed. Throws unless all votes were counted. */
-  async decide(work: () => unknown): Promise<Result> {
+  async decide(work: () => unknown, carries = true): Promise<Result> {
     const { audience } = this
     let result: Result | undefined
     await audience.tellAll('seal', async () => (result = await audience.tellAll<Result>('pollend', work)))
     await audience.acknowledged()
-    if (result?.outcome.notVoted !== 0 || !result.outcome.carried)
+    if (result?.outcome.notVoted !== 0 || result.outcome.carried !== carries)
       throw new Error(`not the expected result: ${JSON.stringify(result)}`)
     return result
   }
 
   /** An open vote, in which all vote at the same moment. */
-  async vote(terms: { question: string }, choiceOf: (place: number) => Choice): Promise<Result> {
+  async vote(
+    terms: { question: string },
+    choiceOf: (place: number) => Choice,
+    carries = true,
+  ): Promise<Result> {
     const { id: poll } = await this.put(terms)
     return await this.decide(() => {
       for (const [place, { client, member }] of this.voters.entries())
@@ -141,7 +147,7 @@ export class Sitting {
           for: member,
           vote: choiceOf(place),
         })
-    })
+    }, carries)
   }
 
   /** Finishes the meeting, and waits until its minutes are stored. */

@@ -1,5 +1,6 @@
 import { noChromium } from '../../test/support/browser.ts'
 import type { Scenario } from '../scenario.ts'
+import { amendments } from './amendments.ts'
 import { atRest, idleClub, oneWaiting } from './at-rest.ts'
 import { attacks } from './attacks.ts'
 import { beleniosBallot, beleniosVerify } from './belenios.ts'
@@ -111,6 +112,7 @@ export const onlyNamed: readonly Scenario[] = [
   signIn,
   minutes,
   longAgenda,
+  amendments,
   longVote,
   largeVote,
   largeVotePeak,

@@ -31,7 +31,8 @@ const mailsPerHour = sized(3600, 360_000)
 const quietMs = sized(15_000, 0)
 const patienceMs = 600_000
 
-type StepCost = Cost & Disturbance & { name: string; turnMs: number; statementMs: number; megabytes: number }
+type StepCost = Omit<Cost, 'bytes'> &
+  Disturbance & { name: string; turnMs: number; statementMs: number; megabytes: number }
 /** `quiet` is how the bystanders fare before the vote. */
 type VoteCost = { steps: StepCost[]; quiet: Disturbance; uncounted: number }
 type MeasureStep = <Result>(name: string, work: () => Promise<Result>) => Promise<Result>
@@ -237,7 +238,7 @@ export const largeVote: Scenario = {
   async play(stage) {
     const small = await measureVote(stage, sized(10_000, 3))
     const large = await measureVote(stage, sized(100_000, 6))
-    const growthOf = (cost: keyof Cost): number =>
+    const growthOf = (cost: 'seconds' | 'cpu'): number =>
       total(large.steps.map((step) => step[cost])) / total(small.steps.map((step) => step[cost]))
     const steps = [...small.steps, ...large.steps, small.quiet, large.quiet]
     const worstP99 = Math.max(...large.steps.filter(({ name }) => name !== 'import').map(({ p99 }) => p99))

@@ -13,7 +13,7 @@ export const announcer: ReplicaRules<View, Fact, Audience, CloseCode, One> = {
   audiences: (_view, { behind }) => (behind === null ? audiences.reads : audiences.lags),
   changesAudience: ({ type }) => type === 'missed',
   tell: (_view, fact) => tell(fact),
-  sums: () => [],
+  sums: [],
   newest: ({ seen }) => seen,
   dismissal: () => undefined,
   gone: closeCodes.unavailable,

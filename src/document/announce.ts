@@ -48,7 +48,7 @@ export const announcer: ReplicaRules<View, Fact, Audience, Fault, Listener, Buff
   audiences: (_view, { behind }) => (behind === null ? audiences.live : audiences.reads),
   changesAudience: () => false,
   tell,
-  sums: () => [],
+  sums: [],
   newest: ({ length }) => length,
   dismissal: () => undefined,
   gone: faults.missing,

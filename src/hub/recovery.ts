@@ -32,8 +32,9 @@ export async function recover<Item extends { readonly length: number }, Page ext
 ): Promise<void> {
   const { socket } = subscriber
   const { upTo, tail, isHere } = record
+  const isInMemory = (after: number): boolean => after >= upTo && tail.covers(after)
   while (isHere() && subscriber.behind !== null) {
-    if (subscriber.behind >= upTo && tail.covers(subscriber.behind)) {
+    if (isInMemory(subscriber.behind)) {
       record.sendTail(tail.since(subscriber.behind))
       subscriber.behind = null
       record.onLive?.()
@@ -51,6 +52,7 @@ export async function recover<Item extends { readonly length: number }, Page ext
       await wait(retryMs)
     }
     await socket.drained()
-    await turn()
+    // While it waited for its turn, a busy room would push the rest out of memory.
+    if (!isInMemory(subscriber.behind)) await turn()
   }
 }

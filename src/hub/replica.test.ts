@@ -78,7 +78,7 @@ function play() {
       readsRecord: ({ isOnlooker }) => !isOnlooker,
       changesAudience: () => false,
       tell,
-      sums: () => [],
+      sums: [],
       newest: ({ newest }) => newest,
       dismissal: () => undefined,
       gone: 'gone',
@@ -151,6 +151,15 @@ test('a subscriber that lacks few lines gets them from memory in the same turn; 
   await turns()
   assert.deepEqual(far.socket.heard(), ['l14'])
   assert.deepEqual(seen, ['live', 'read 3 10', `${far.socket.id} late 13`, 'live'])
+})
+
+test('however many have read their last page, they are live without waiting for a turn', async () => {
+  const { join, pages } = play()
+  const page = async () => ({ frame: textFrame('page'), last: 10 })
+  pages.push(...Array(1000).fill(page))
+  const joined = Array.from({ length: 1000 }, () => join(0))
+  await new Promise(setImmediate)
+  assert.equal(joined.filter(({ behind }) => behind !== null).length, 0)
 })
 
 test('live subscribers read missed lines from the record; those already recovering continue', async () => {

@@ -7,6 +7,14 @@ import { Throttle } from './throttle.ts'
 /** `upTo`: the record's end position before the commit that joins the subscriber. */
 type Joining<One> = Greeting & { one: One; upTo: number; arrival: string }
 
+/** Totals that change often, such as a poll's tally. Several may share a name, each with its own pace. */
+export type Sums<View, Told> = Readonly<{
+  of: string
+  /** The least interval between two tellings, in a room of this size. */
+  everyMs: (subscribers: number) => number
+  tell: (view: View, now: Millis) => readonly Told[]
+}>
+
 /** The rules that a door supplies for the listening half of its rooms. */
 export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item extends Sized = string> = {
   /** The only way in which a view changes. */
@@ -19,8 +27,7 @@ export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item ex
   changesAudience: (fact: Fact) => boolean
   /** What to send for a fact that has already been applied to the view. */
   tell: (view: View, fact: Fact, now: Millis) => readonly Telling<Audience, Word, One, Item>[]
-  /** What to send for totals that change often, such as a poll's tally. */
-  sums: (view: View, now: Millis) => readonly Telling<Audience, Word, One, Item>[]
+  sums: readonly Sums<View, Telling<Audience, Word, One, Item>>[]
   /** The position at which the record ends, according to the view. */
   newest: (view: View) => number
   /** After a reload: undefined if the subscriber stays, else its disconnect message, or null to end it silently. */
@@ -55,8 +62,6 @@ export type ReplicaDeps<One, Item extends Sized = string> = {
   onError: (error: unknown, one: One) => void
 }
 
-/** Interval between totals: 100 ms, longer in a large room to keep to 1000 frames a second, but at most a second. */
-const sumsEveryMs = (subscribers: number): number => Math.min(1000, Math.max(100, subscribers))
 /** Minimum interval between broadcasts of a reloaded view that has not changed. */
 const tellReloadedEveryMs = 10_000
 
@@ -84,7 +89,7 @@ export class Replica<
   /** Unflushed entries that a newer one may replace, by `newestOf`. */
   readonly #newest = new Map<string, Entry<Audience>>()
   readonly #tail: Recent<Item>
-  readonly #sums: Throttle
+  readonly #sums: readonly { of: string; throttle: Throttle }[]
   #view: View | null
   #toldReloadedAt = -Infinity
 
@@ -103,13 +108,16 @@ export class Replica<
       if (this.#newest.size > 0) this.#newest.clear()
       deps.fannedOut(milliseconds, deliveries)
     })
-    this.#sums = new Throttle(
-      () => sumsEveryMs(this.#subscribers.size),
-      deps.clock,
-      () => {
-        if (this.#view) this.#send(rules.sums(this.#view, deps.clock()))
-      },
-    )
+    this.#sums = rules.sums.map(({ of, everyMs, tell }) => ({
+      of,
+      throttle: new Throttle(
+        () => everyMs(this.#subscribers.size),
+        deps.clock,
+        () => {
+          if (this.#view) this.#send(tell(this.#view, deps.clock()))
+        },
+      ),
+    }))
   }
 
   /** The room's state; null before it is loaded, or if the room does not exist. */
@@ -235,13 +243,13 @@ export class Replica<
 
   /** Sends throttled totals at once, and flushes. */
   finish(): void {
-    this.#sums.finish()
+    for (const { throttle } of this.#sums) throttle.finish()
     this.#broadcaster.flush()
   }
 
   /** Stops sending. Returns the subscribers and the pending joins. */
   close(): { subscribers: One[]; waiting: One[] } {
-    this.#sums.stop()
+    for (const { throttle } of this.#sums) throttle.stop()
     const subscribers = Array.from(this.#subscribers.values())
     const waiting = Array.from(this.#waiting.values())
     this.#subscribers.clear()
@@ -273,7 +281,9 @@ export class Replica<
       case 'end':
         return this.end(telling.subscriber, telling.word)
       case 'sums':
-        return telling.soon ? this.#sums.soon() : this.#sums.now()
+        for (const { of, throttle } of this.#sums)
+          if (of === telling.of) throttle[telling.soon ? 'soon' : 'now']()
+        return
       case 'missed':
         if (this.#view) this.#missAll(this.#view, telling.after)
         return

@@ -59,8 +59,8 @@ export type Telling<Audience extends string, Word, One, Item extends Sized = str
   /** The subscriber's audiences have changed. */
   | { type: 'audience'; subscriber: number }
   | { type: 'end'; subscriber: number; word: Word | null }
-  /** Totals have changed. They are sent now, or with `soon` throttled to every 100 ms (a second in a large room). */
-  | { type: 'sums'; soon: boolean }
+  /** The totals of this name have changed. They are sent now, or with `soon` at their own pace. */
+  | { type: 'sums'; of: string; soon: boolean }
   /** The record after position `after` was not broadcast: live subscribers must recover it. */
   | { type: 'missed'; after: number }
   /** The room no longer exists. */

@@ -12,12 +12,13 @@ export type MeetingConfig = Readonly<{
   publicUrl: string | null
   /** The members' address, if it is known to have no https. */
   plainHttp: string | null
-  /** The attendee count above which a meeting is a crowd. */
-  crowd: number
+  /** The attendee count above which a meeting is a crowd; null if the kind of database decides. */
+  crowd: number | null
   /** The key that signs minutes; null if they are not signed. */
   signer: Signer | null
 }>
 
+const crowdSize = wholeNumber(1, 1_000_000)
 const maxMinutes = 366 * 24 * 60
 
 /** The meeting door's part of the command line. */
@@ -40,11 +41,13 @@ export const meetingFlags = flagTable(
         'How long a finished meeting can still be reopened, before it is closed permanently, if its last attendees lost their connections instead of leaving. The timer restarts after an outage',
     }),
     crowd: flag({
-      ...wholeNumber(1, 1_000_000),
-      default: '5000',
+      ...crowdSize,
+      default: 'auto',
+      takes: `auto, or ${crowdSize.takes}`,
+      parse: (text) => (text === 'auto' ? null : crowdSize.parse(text)),
       help: 'meeting size above which members get live updates only about admins and speakers',
       meaning:
-        'The number of people above which a meeting is a crowd. In a crowd, only admins see arrivals, departures and individual votes live, and the attendee list shows the admins and recent speakers. The record still has everything',
+        "The number of people above which a meeting is a crowd. `auto` means 500 in an association's own database, and 5,000 beside pgeu-system's tables. In a crowd, only admins see arrivals, departures and individual votes live, and the attendee list shows the admins and recent speakers. The record still has everything",
     }),
     signkey: flag({
       ...contents,

@@ -34,7 +34,7 @@ export type HubDeps = {
   isOutOfService: () => Promise<boolean>
   joinWindowMs: number | null
   ratePerSecond: () => number
-  crowd: number
+  crowd: number | null
   signer: Signer | null
   publicUrl: string | null
   version: string

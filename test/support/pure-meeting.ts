@@ -179,7 +179,9 @@ export class PureMeeting {
 
   #tell(telling): void {
     const member = telling.subscriber - 100
-    if (telling.type === 'sums') for (const sums of this.#rules.sums(this.view, this.now)) this.#tell(sums)
+    if (telling.type === 'sums')
+      for (const { tell } of this.#rules.sums.filter(({ of }) => of === telling.of))
+        for (const sums of tell(this.view, this.now)) this.#tell(sums)
     if (telling.type === 'all') this.#hear(telling.to, telling.stock, telling.v1)
     if (telling.type === 'one') this.#hear(member, telling.stock, telling.v1)
     if (telling.type === 'join')

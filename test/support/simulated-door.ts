@@ -54,7 +54,7 @@ const replicaRules = {
     const item = Buffer.of(id)
     return [{ type: 'line', to: 'readers', id, item, stock: item, v1: item }]
   },
-  sums: () => [],
+  sums: [],
   newest: ({ newest }: View) => newest,
   dismissal: () => undefined,
   gone: 'gone',

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Millis } from '../../hub/telling.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { type Change, changeOf, both } from '../model/change.ts'
+import { paceForAll } from '../model/pace.ts'
 import type { Meeting } from '../model/view.ts'
 import { urnDue, urnDueAt } from '../parts/ballot/rules.ts'
 import { followChair } from './chair-proxies.ts'
@@ -18,9 +19,8 @@ import { forgetVisitors } from '../voting/sleepers.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
-/** Attendance updates are throttled to this interval. Quorum changes are sent at once. */
+/** Attendance updates are at least this far apart. Quorum changes are sent at once. */
 const tellEveryMs = 1000
-const tellCrowdEveryMs = 10_000
 /** Chairs get all mandates, about 140 bytes each. This delay per mandate limits that to 20 kB a second. */
 const tellMandateMs = 7
 
@@ -86,7 +86,7 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
 }
 
 /** Returns when the next attendance update is due, or null if clients are up to date. */
-function tellingTime({ crowd }: Meeting, { census, told, toldAt }: Assembly): Millis | null {
+function tellingTime({ attendees }: Meeting, { census, told, toldAt }: Assembly): Millis | null {
   if (!census) return null
   if (!told || told.quorate !== census.quorate) return -Infinity
   const isSame =
@@ -97,7 +97,7 @@ function tellingTime({ crowd }: Meeting, { census, told, toldAt }: Assembly): Mi
     told.needed === census.needed &&
     isDeepStrictEqual(told.shares, census.shares) &&
     told.call === census.call
-  return isSame ? null : toldAt + (crowd.isOne ? tellCrowdEveryMs : tellEveryMs)
+  return isSame ? null : toldAt + Math.max(tellEveryMs, paceForAll(attendees.size))
 }
 
 /** Returns when the next mandate update is due, or null if holders and chairs are up to date. */

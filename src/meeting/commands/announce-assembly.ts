@@ -71,7 +71,7 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   if (fact.type === 'pollOpened') return tellVotes(meeting)
   if (fact.type === 'part' && fact.part === 'hall') {
     const moved = fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added
-    const sums: Telling[] = fact.fact.type === 'checkedIn' ? [] : [{ type: 'sums', soon: false }]
+    const sums: Telling[] = fact.fact.type === 'checkedIn' ? [] : [{ type: 'sums', of: 'poll', soon: false }]
     // The booth may have asked for a paper just before its voter was checked in otherwise, and now back.
     const toBooth = fact.fact.type === 'checkedIn' && fact.fact.way === 'booth'
     const papers = toBooth ? papersIn(meeting).filter(({ by }) => moved.includes(by)) : []
@@ -137,20 +137,23 @@ function tellBallot(meeting: Meeting, fact: BallotFact): Telling[] {
         ...tellPaper(meeting, fact.paper),
         ...tellSigners(meeting, [member]),
         ...tellVotes(meeting, [member, by]),
-        { type: 'sums', soon: true },
+        { type: 'sums', of: 'poll', soon: true },
       ]
     }
     case 'papersSigned': {
       const { papers } = meeting.poll?.secret ?? {}
       const signed = fact.papers.flatMap(({ member }) => papers?.get(member) ?? [])
-      return [...signed.flatMap((paper) => tellPaper(meeting, paper)), { type: 'sums', soon: true }]
+      return [
+        ...signed.flatMap((paper) => tellPaper(meeting, paper)),
+        { type: 'sums', of: 'poll', soon: true },
+      ]
     }
     case 'ballotsCast':
-      return [{ type: 'sums', soon: true }]
+      return [{ type: 'sums', of: 'poll', soon: true }]
     case 'tellerJoined':
     case 'urnClosed':
     case 'urnOpened':
-      return [{ type: 'sums', soon: false }]
+      return [{ type: 'sums', of: 'poll', soon: false }]
   }
 }
 
@@ -185,7 +188,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
           meeting,
           fact.members.flatMap((member) => [member, assembly.mandates.get(member)?.holder ?? member]),
         ),
-        { type: 'sums', soon: true },
+        { type: 'sums', of: 'poll', soon: true },
       ]
     case 'paperDrawn':
     case 'papersSigned':
@@ -195,7 +198,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
     case 'urnOpened':
       return tellBallot(meeting, fact)
     case 'pollExtended':
-      return [{ type: 'sums', soon: false }]
+      return [{ type: 'sums', of: 'poll', soon: false }]
     case 'annulled':
     case 'tieBroken':
       return result && (fact.type === 'tieBroken' || fact.poll === result.id)

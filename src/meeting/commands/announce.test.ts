@@ -208,8 +208,8 @@ test('new lines go to subscribers that have all older ones, and admin data to ad
     [
       ['attendees', 'admins', 'readers', 'fullReaders', 'readingAdmins'],
       ['attendees', 'admins'],
-      ['attendees', 'others', 'members', 'readers', 'fullReaders'],
-      ['attendees', 'others', 'members'],
+      ['attendees', 'others', 'readers', 'fullReaders'],
+      ['attendees', 'others'],
     ],
   )
   // All share one list, because frames are concatenated once per list.
@@ -219,24 +219,35 @@ test('new lines go to subscribers that have all older ones, and admin data to ad
   assert.deepEqual(audiencesOf(2, null), ['attendees', 'admins', 'readers', 'fullReaders', 'readingAdmins'])
 })
 
+const sumsOf = (meeting, name) =>
+  rules.sums.flatMap(({ of, tell }) => (of === name ? tell(meeting, now).map(readable) : []))
+
+test('admins and screens get totals each second in a room of any size, members less often the more they are', () => {
+  const pacesAt = (size) => rules.sums.map(({ of, everyMs }) => `${of} ${everyMs(size)}`)
+  assert.deepEqual(pacesAt(20), ['poll 100', 'poll 100', 'crowd 100'])
+  assert.deepEqual(pacesAt(600), ['poll 600', 'poll 600', 'crowd 600'])
+  assert.deepEqual(pacesAt(10_000), ['poll 1000', 'poll 10000', 'crowd 10000'])
+})
+
 test('polls: totals are sent immediately at the start and the end, and with a short delay after votes', () => {
   const poll = { id: 5, question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], endsInMs: 60_000 }
   const meeting = meetingOf()
-  assert.deepEqual(told(meeting, { type: 'pollOpened', poll }), [{ type: 'sums', soon: false }])
+  assert.deepEqual(told(meeting, { type: 'pollOpened', poll }), [{ type: 'sums', of: 'poll', soon: false }])
   assert.deepEqual(told(meeting, { type: 'voted', votes: [{ member: 3, answer: 1 }] }), [
-    { type: 'sums', soon: true },
+    { type: 'sums', of: 'poll', soon: true },
   ])
-  assert.deepEqual(rules.sums(meeting, now).map(readable), [
+  assert.deepEqual(sumsOf(meeting, 'poll'), [
     ['admins', pollText('[3]')],
-    ['members', pollText('null')],
+    ['screens', pollText('null')],
+    ['others', pollText('null')],
   ])
   assert.deepEqual(told(meeting, { type: 'pollEnded', ending: 'time' }), [
     v1Alone(
       '{"type":"pollend","data":{"id":5,"question":"Tea or coffee?","answers":["Tea","Coffee"],"tally":[0,1],"ending":"time"}}',
     ),
-    { type: 'sums', soon: false },
+    { type: 'sums', of: 'poll', soon: false },
   ])
-  assert.deepEqual(rules.sums(meeting, now).map(readable), [everyone('{"type":"poll","data":null}')])
+  assert.deepEqual(sumsOf(meeting, 'poll'), [everyone('{"type":"poll","data":null}')])
 })
 
 const line = (id: number) =>
@@ -343,7 +354,7 @@ test('after a reload, the rules decide which subscribers stay and what is announ
   assert.deepEqual(rules.reloaded(after, polling, now).map(readable), [
     ...begin,
     noPoll,
-    { type: 'sums', soon: false },
+    { type: 'sums', of: 'poll', soon: false },
   ])
 })
 
@@ -357,7 +368,7 @@ test('a screen gets totals and the attendee count but no names, whoever’s key 
     behind: null,
   })
   for (const member of [1, 2, 9]) {
-    assert.deepEqual(rules.audiences(meeting, screen(member)), ['members', 'screens'])
+    assert.deepEqual(rules.audiences(meeting, screen(member)), ['screens'])
     assert.equal(rules.readsRecord?.(screen(member)), false)
     assert.equal(rules.dismissal(meeting, screen(member)), undefined)
   }
@@ -389,11 +400,14 @@ test('only some facts change who is present and in which audience', () => {
 })
 
 test('a crowd is sent only the attendees visible to all; its start is announced once, and roles change who is visible', () => {
-  const crowd = (limit: number) => ({ ...crowdOf(limit), isOne: true, told: 3 })
+  const crowd = (limit: number) => ({ ...crowdOf(limit), isOne: true })
   const others = (text: string): unknown => ['others', text]
   const admins = (text: string): unknown => ['admins', text]
   const joining = (): Fact => ({ type: 'joined', people: [joined(dan, 41)] })
-  const known = [here(4), ['others', { stock: null, v1: '{"type":"here","data":{"count":4}}' }]]
+  const known = [here(4), { type: 'sums', of: 'crowd', soon: true }]
+  assert.deepEqual(sumsOf(meetingOf({ crowd: crowd(2) }), 'crowd'), [
+    ['others', { stock: null, v1: '{"type":"here","data":{"count":3}}' }],
+  ])
   assert.deepEqual(told(meetingOf({ crowd: crowd(3) }), joining()), [
     admins(adding(4, 'Dan')),
     ...known,
@@ -412,5 +426,6 @@ test('a crowd is sent only the attendees visible to all; its start is announced 
     { type: 'audience', subscriber: 102 },
     admins(users(ada, bob, eve)),
     others(users(ada, bob)),
+    ['others', { stock: null, v1: '{"type":"here","data":{"count":3}}' }],
   ])
 })

@@ -4,6 +4,7 @@ import type { ReplicaRules } from '../../hub/replica.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Recent } from '../../hub/tail.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../model/disconnects.ts'
+import { paceForAll, paceForFew } from '../model/pace.ts'
 import type { Poll } from '../model/poll.ts'
 import { type Reading, shortestWith } from '../model/reading.ts'
 import type { Audience, Member, Telling } from '../model/telling.ts'
@@ -44,15 +45,15 @@ const audiences = {
     lags: ['attendees', 'admins'],
   },
   member: {
-    reads: ['attendees', 'others', 'members', 'readers', 'fullReaders'],
-    lags: ['attendees', 'others', 'members'],
+    reads: ['attendees', 'others', 'readers', 'fullReaders'],
+    lags: ['attendees', 'others'],
   },
-  brief: { reads: ['attendees', 'others', 'members', 'readers'], lags: ['attendees', 'others', 'members'] },
+  brief: { reads: ['attendees', 'others', 'readers'], lags: ['attendees', 'others'] },
 } as const satisfies Record<string, Record<string, readonly Audience[]>>
 /** Who gets a line in a crowd, by the shortest reading that has it. */
 const readersOf = { all: 'readingAdmins', common: 'fullReaders', brief: 'readers' } as const
 /** Screens get tallies as members do, but no lines and no names. */
-const screenAudiences = ['members', 'screens'] as const satisfies readonly Audience[]
+const screenAudiences = ['screens'] as const satisfies readonly Audience[]
 const boothAudiences = [...screenAudiences, 'booth'] as const satisfies readonly Audience[]
 
 /**
@@ -84,15 +85,14 @@ const tellUsers = (meeting: Meeting): ToAll[] =>
     : [telling('attendees')(allUsers(meeting))]
 
 /** Sends the number of attendees to clients without the full list. */
-function tellHowMany(meeting: Meeting): Telling[] {
-  const { crowd, attendees } = meeting
-  const told = { type: 'all', stock: null, v1: hereFrame(meeting), newestOf: 'here' } as const
-  const isNews = crowd.isOne && crowd.told === attendees.size
-  return [
-    { ...told, to: 'screens' },
-    ...(isNews ? [{ ...told, to: 'others', newestOf: 'crowd' } as const] : []),
-  ]
-}
+const tellHowMany = (meeting: Meeting): Telling[] => [
+  { type: 'all', to: 'screens', stock: null, v1: hereFrame(meeting), newestOf: 'here' },
+  ...(meeting.crowd.isOne ? [{ type: 'sums', of: 'crowd', soon: true } as const] : []),
+]
+
+const tellCrowdsSize = (meeting: Meeting): Telling[] => [
+  { type: 'all', to: 'others', stock: null, v1: hereFrame(meeting) },
+]
 
 /**
  * Announces arrivals or departures: one `frameOf` each, or the whole `users` list if they are many for the meeting's
@@ -130,7 +130,22 @@ export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience,
       ...tell(server, meeting, fact, now),
       ...tellAssembly(meeting, fact, wallFrom(server, now)),
     ],
-    sums: (meeting, now) => tellPoll(server, meeting, now),
+    sums: [
+      {
+        of: 'poll',
+        everyMs: paceForFew,
+        tell: ({ poll }, now) =>
+          poll
+            ? [tellPoll(server, poll, 'admins', now), tellPoll(server, poll, 'screens', now)]
+            : [all(noPollFrame)],
+      },
+      {
+        of: 'poll',
+        everyMs: paceForAll,
+        tell: ({ poll }, now) => (poll ? [tellPoll(server, poll, 'others', now)] : []),
+      },
+      { of: 'crowd', everyMs: paceForAll, tell: tellCrowdsSize },
+    ],
     newest: ({ lastLine }) => lastLine.id,
     dismissal({ attendees, banned, departed }, { member, isScreen }) {
       if (attendees.has(member)) return undefined
@@ -149,7 +164,7 @@ export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience,
         ? [all(null, pollEndFrame(meeting.result))]
         : []),
       all(noPollFrame),
-      ...(meeting.poll ? [{ type: 'sums', soon: false } as const] : []),
+      ...(meeting.poll ? [{ type: 'sums', of: 'poll', soon: false } as const] : []),
       ...tellAssembly(meeting, null, wallFrom(server, now)),
     ],
   }
@@ -180,14 +195,14 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
     case 'pollEnded':
       return [
         ...(meeting.result ? [all(null, pollEndFrame(meeting.result))] : []),
-        { type: 'sums', soon: false },
+        { type: 'sums', of: 'poll', soon: false },
       ]
     case 'pollOpened':
-      return [{ type: 'sums', soon: false }]
+      return [{ type: 'sums', of: 'poll', soon: false }]
     case 'voted':
-      return [{ type: 'sums', soon: true }]
+      return [{ type: 'sums', of: 'poll', soon: true }]
     case 'gone':
-      return meeting.poll ? [{ type: 'sums', soon: true }] : []
+      return meeting.poll ? [{ type: 'sums', of: 'poll', soon: true }] : []
     case 'said':
       return tellLines(meeting, fact.lines)
     case 'vanished':
@@ -287,17 +302,12 @@ function tellChanged(
     tellMeeting(meeting),
     ...moved,
     ...users.map((told) => (isRenamed || isOne ? told : { ...told, stock: null })),
+    ...(isOne ? tellCrowdsSize(meeting) : []),
   ]
 }
 
-function tellPoll(server: Server, { poll }: Meeting, now: Millis): Telling[] {
-  if (!poll) return [all(noPollFrame)]
-  return (['admins', 'members'] as const).map((to) => ({
-    type: 'all',
-    to,
-    ...framesOf(server, poll, to, now),
-  }))
-}
+const tellPoll = (server: Server, poll: Poll, to: Audience, now: Millis): Telling =>
+  telling(to)(framesOf(server, poll, to === 'admins' ? to : 'members', now))
 
 function framesOf(server: Server, poll: Poll, audience: 'admins' | 'members', now: Millis) {
   const wallAt = wallFrom(server, now)

@@ -441,6 +441,19 @@ test('a screen is shown the meeting without changing it, or is given the reason 
   assert.deepEqual(decideAbout(meeting, gone).answers, [{ type: 'dropped', job: gone }])
 })
 
+test('a commit signs about 16 papers, however many of them each member draws', () => {
+  const requests = (more: string[]): Job[] =>
+    Array.from({ length: 40 }, (_, member) => ({
+      ...say(member, ''),
+      command: {
+        type: 'ballot',
+        command: { type: 'drawPaper', paper: { poll: 1, member, blinded: '', more } },
+      },
+    }))
+  const batches = [0, 3, 29].map((more) => batch(requests(Array(more).fill(''))))
+  assert.deepEqual(batches, [16, 4, 1])
+})
+
 test('after ballot papers, other members’ lines go first, but overtake no other command', () => {
   const paper = (member: number): Job => ({
     ...say(member, ''),

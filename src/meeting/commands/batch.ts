@@ -58,9 +58,10 @@ export function batch(jobs: readonly Job[]): number {
     return Math.min(1, jobs.length)
   const seen = new Set<string>()
   const highest = new Map<number, number>()
-  const most = kind(first) === 'drawPaper' ? maxPapers : Infinity
-  const end = jobs.findIndex((job, n) => {
-    if (n === most || kind(job) !== kind(first)) return true
+  let papers = 0
+  const end = jobs.findIndex((job) => {
+    if (papers >= maxPapers || kind(job) !== kind(first)) return true
+    papers += papersIn(job)
     if (job.type === 'command' && job.origin) {
       const { node, n } = job.origin
       if (n <= (highest.get(node) ?? 0)) return true
@@ -80,6 +81,14 @@ export function batch(jobs: readonly Job[]): number {
   return end === -1 ? jobs.length : end
 }
 
+/** How many papers a job asks for: a member with several votes draws them in one request. */
+function papersIn(job: Job): number {
+  if (job.type !== 'command' || job.command.type !== 'ballot') return 0
+  const { command } = job.command
+  if (command.type !== 'drawPaper') return 0
+  return 1 + (isRejection(command.paper) ? 0 : (command.paper.more?.length ?? 0))
+}
+
 function kind(job: Job): string {
   if (job.type !== 'command') return job.type
   return job.command.type === 'ballot' ? job.command.command.type : job.command.type
@@ -91,7 +100,7 @@ function kind(job: Job): string {
  * commands of one connection keep their order, and so do all lines.
  */
 export function prioritize(done: Job, waiting: readonly Job[]): Job[] {
-  if (kind(done) !== 'drawPaper') return []
+  if (kind(done) !== 'drawPaper' || waiting.every((job) => kind(job) === 'drawPaper')) return []
   const lines: Job[] = []
   const drawing = new Set<number>()
   for (const job of waiting) {

@@ -1,34 +1,34 @@
 import type { MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Attendee, Crowd, Meeting } from '../model/view.ts'
-import type { Reading } from '../model/reading.ts'
+import { type Reading, shortestWith } from '../model/reading.ts'
 import type { Member } from '../model/telling.ts'
 
 const systemSender = -1
 /** The number of recent speakers in the list that members get. */
 const maxSpeakers = 100
-/** Members are sent a new count when it has changed by this fraction. */
-const worthTelling = 0.01
+
+/** pgeu-system's own page takes its vote meter from the full list, so beside its tables a crowd begins late. */
+export const usualCrowd = { own: 500, besideSite: 5000 } as const
 
 export const crowdOf = (limit: number): Crowd => ({
   limit,
   isOne: false,
   speakers: new Map(),
   said: 0,
-  told: 0,
+  lastCommon: 0,
 })
 
 /** Updates `crowd` from the attendee count. */
 export function countCrowd({ crowd, attendees: { size } }: Pick<Meeting, 'attendees' | 'crowd'>): void {
   if (size > crowd.limit) crowd.isOne = true
-  // Pages learn of a crowd from its count, so the next one has to be told anew.
-  if (size === 0) Object.assign(crowd, { isOne: false, told: 0 })
-  if (crowd.isOne && Math.abs(size - crowd.told) >= crowd.told * worthTelling) crowd.told = size
+  if (size === 0) crowd.isOne = false
 }
 
-/** Updates the crowd's speakers from new lines. */
-export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]): void {
-  for (const { from, id } of lines) {
+/** Updates the crowd from new lines. */
+export function hearLines({ crowd }: Meeting, lines: readonly MessageData[]): void {
+  for (const { from, id, code } of lines) {
+    if (shortestWith(code) !== 'all') crowd.lastCommon = id
     if (from === systemSender) continue
     const count = ++crowd.said
     const known = crowd.speakers.get(from)

@@ -257,7 +257,10 @@ test('said: the end of the record advances', () => {
   const line = { time: '19:02:11', date: '2026-03-14', from: -1, fromname: '', color: 'sys', message: 'x' }
   const lines = [70, 72].map((id) => ({ id, ...line }))
   const time = '2026-03-14 19:02:11.000123'
-  assert.deepEqual(changes(meetingOf(), { type: 'said', lines, time }), { lastLine: { id: 72, time } })
+  assert.deepEqual(changes(meetingOf(), { type: 'said', lines, time }), {
+    lastLine: { id: 72, time },
+    crowd: { ...meetingOf().crowd, lastCommon: 72 },
+  })
 })
 
 test('vanished: the meeting has no attendees', () => {

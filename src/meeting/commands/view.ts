@@ -16,7 +16,7 @@ import { resultOf, unpackPoll } from '../voting/poll.ts'
 import { applyToParts } from '../assembly/parts.ts'
 import { applyToAssembly, buildAssembly, countAssembly, type StoredAssembly } from '../assembly/state.ts'
 import { disconnects } from '../model/disconnects.ts'
-import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
+import { countCrowd, crowdOf, hearLines, usualCrowd } from './crowd.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
 import { sameQuestionMs } from '../voting/repeat.ts'
@@ -65,6 +65,8 @@ export type StoredMeeting = {
   done: (IdempotencyKey & { doneAgoMs: number })[]
   lastLine: { id: number; time: string | null }
   lacksOpening?: boolean
+  /** Whether the database is an association's own, and not pgeu-system's. */
+  isOwn?: boolean
   assembly?: StoredAssembly
 }
 
@@ -77,7 +79,7 @@ export function buildView(
   stored: StoredMeeting,
   before: Meeting | null,
   here: ReadonlyMap<MemberId, number>,
-  { now, graceMs, crowd }: { now: Millis; graceMs: number; crowd: number },
+  { now, graceMs, crowd }: { now: Millis; graceMs: number; crowd: number | null },
 ): Meeting {
   // Higher than the revision of any earlier query of the site.
   const revision = (before?.revision ?? 0) + 1
@@ -90,7 +92,10 @@ export function buildView(
     attendees: new Map(),
     departed: new Map(),
     banned: new Set(stored.banned),
-    crowd: before?.crowd ?? crowdOf(crowd),
+    crowd: {
+      ...(before?.crowd ?? crowdOf(crowd ?? usualCrowd[stored.isOwn ? 'own' : 'besideSite'])),
+      lastCommon: stored.lastLine.id,
+    },
     poll: poll && unpackPoll(poll, assembly?.roll ?? null, now),
     endedPolls: new Map(stored.endedPolls.map(({ question, endedAgoMs }) => [question, now - endedAgoMs])),
     result: lastPoll && { ...lastPoll, tally: lastPoll.ending === 'aborted' ? null : lastPoll.tally },
@@ -219,7 +224,7 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
     case 'said':
       meeting.lastLine = { id: fact.lines.at(-1)?.id ?? meeting.lastLine.id, time: fact.time }
       meeting.lacksOpening &&= !fact.lines.some(({ code }) => code === 'opened')
-      return hearSpeakers(meeting, fact.lines)
+      return hearLines(meeting, fact.lines)
     case 'assembly':
       return applyToAssembly(meeting, fact.fact, now)
     // `apply` passes this fact to the parts, like any other.

@@ -52,12 +52,15 @@ export class History {
     const { format } = client
     const reading = readingOf(view(), client)
     const isForward = range.from === 'oldest'
-    const start = `${range.from} ${isForward ? range.after : range.upTo}`
+    // A crowd's arrivals and votes are thousands of lines that its members do not get.
+    const upTo = Math.min(range.upTo, reading === 'all' ? Infinity : (view()?.crowd.lastCommon ?? Infinity))
+    const start = `${range.from} ${isForward ? range.after : upTo}`
     const page = await pages.get(`${meeting} ${generation()} ${start} ${reading} ${format}`, async () => {
-      const query = { ...range, reading, hasCodes: format === 'v1' }
+      const query = { ...range, upTo, reading, hasCodes: format === 'v1' }
       const read = () => retryReading(() => readPage(sql, meeting, query))
       const { json, last, full } = await (range.from === 'aligned' ? inTurn(read) : read())
-      return { frame: isForward ? messagesFrame(json) : earlierFrame(json, full), last, full }
+      const frame = isForward ? messagesFrame(json) : earlierFrame(json, full)
+      return { frame, last: full ? last : range.upTo, full }
     })
     onRead()
     return page

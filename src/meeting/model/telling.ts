@@ -4,8 +4,7 @@ import type { MemberId } from './member.ts'
 
 /**
  * `attendees`: everybody but screens; `others`: attendees who are not admins; `readers`: attendees who have all older
- * lines; `readingAdmins`: the admins among those; `fullReaders`: those and the readers who have not asked for brief lines;
- * `members`: all who get the members' form of a tally.
+ * lines; `readingAdmins`: the admins among those; `fullReaders`: those and the readers who have not asked for brief lines.
  */
 export type Audience =
   | 'attendees'
@@ -14,7 +13,6 @@ export type Audience =
   | 'fullReaders'
   | 'readingAdmins'
   | 'admins'
-  | 'members'
   | 'screens'
   | 'booth'
 

@@ -15,8 +15,8 @@ export type Crowd = {
   speakers: Map<MemberId, { count: number; shownAt: number }>
   /** The number of lines that members have sent. */
   said: number
-  /** The attendee count last sent to members, which is approximate. */
-  told: number
+  /** All lines after this id are about one member each, and go only to admins while the meeting is a crowd. */
+  lastCommon: number
 }
 
 /**

@@ -81,6 +81,7 @@ type MeetingRow = {
   last_id: number | null
   last_time: string | null
   is_begun: boolean | null
+  is_own: boolean
   attendance: StoredMeeting['attendance'] | null
   banned: number[] | null
   poll: (Omit<Exclude<StoredMeeting['poll'], null>, 'assembly'> & { asked: StoredQuestion | null }) | null
@@ -93,7 +94,7 @@ type MeetingRow = {
 /** Reads one meeting; null if there is no web meeting with that id. */
 export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMeeting | null> {
   const [row] = await sql<MeetingRow[]>`
-    select m.name, m.state, l.id last_id, l.t::text last_time, l.is_begun,
+    select m.name, m.state, l.id last_id, l.t::text last_time, l.is_begun, exists (select from plenum.association) is_own,
       (select json_agg(json_build_object('id', a.member_id, 'name', p.fullname, 'present', a.left_at is null,
           'asleepMs', case when not a.is_gone then extract(epoch from now() - a.left_at) * 1000 end,
           'notBack', case when a.is_not_back then case when a.is_gone then 'gone' else 'awaited' end end,
@@ -162,6 +163,7 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
   lastPoll: row.last_poll && endedPollFrom(row.last_poll),
   done: row.done ?? [],
   lastLine: { id: row.last_id ?? 0, time: row.last_time },
+  isOwn: row.is_own,
   ...(!row.is_begun && { lacksOpening: true }),
   ...(row.assembly && { assembly: assemblyFrom(row.assembly) }),
 })

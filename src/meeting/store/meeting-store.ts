@@ -47,7 +47,7 @@ export type StoreDeps = {
   meeting: number
   clock: () => number
   graceMs: number
-  crowd: number
+  crowd: number | null
   owner: Owner | null
   together: Together
 }
@@ -94,9 +94,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
   async read(before: Meeting): Promise<Meeting | null> {
     const { sql, retry, meeting } = this.#deps
     const stored = await retry(() => readMeeting(sql, meeting))
-    if (!stored) return null
-    // The result may be discarded, so it must not update the current view's crowd.
-    return await this.#build(stored, { ...before, crowd: { ...before.crowd } })
+    return stored && (await this.#build(stored, before))
   }
 
   /** Builds the view, including kicks that a connection may have missed, here or at a node that is further behind. */

@@ -64,7 +64,8 @@ export async function readPage(
   meeting: number,
   query: PageQuery,
 ): Promise<{ json: string; last: number; full: boolean }> {
-  const { upTo, hasCodes, from } = query
+  const { after, upTo, hasCodes, from } = query
+  if (after >= upTo) return { json: '', last: upTo, full: false }
   const [row] = await sql<{ json: string | null; last: number | null; lines: number; found: number }[]>`
     with found as (
       select *, row_number() over w n, sum(octet_length(message)) over w - octet_length(message) bytes_before

@@ -75,7 +75,7 @@ test('settings that are not given have the documented defaults', () => {
       meeting: {
         graceMs: 10_000,
         closeAfterMs: 300_000,
-        crowd: 5000,
+        crowd: null,
         joinWindowMs: null,
         plainHttp: null,
         publicUrl: null,

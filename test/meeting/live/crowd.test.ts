@@ -107,6 +107,42 @@ test("in a crowd, only admins are notified of members' arrivals, departures and 
   assert.match(String((await server.logged(({ event }) => event === 'readFailed'))['error']), /proxyname/)
 })
 
+test('a member of a crowd who becomes an admin while catching up gets each line once, in order', async (t) => {
+  const fixture = await openServerFixture(t, { grace: 0, poll: 0.1, flags: ['-rate', '0', '-crowd', '1'] })
+  const { sql } = fixture.db
+  const server = await fixture.start()
+  const meeting = await createMeetingFixture(sql, server, 6, { state: 1, allowrejoin: true })
+  // More than the buffers between the server and a client that does not read.
+  await sql`
+    insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
+    select now(), repeat('x', 4000), ${meeting.id}, ${meeting.user(0)} from generate_series(1, 4000)`
+  const late = { ...v1, first: 2 ** 31 - 1 }
+  const [chair] = [await meeting.join(0, late), await meeting.join(1, late)]
+  const slow = await meeting.connect(2, v1)
+  slow.ws.pause()
+  await meeting.join(3, late)
+  chair.say('Before')
+  await chair.line('Before')
+  await sql`
+    insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting.id}, ${meeting.user(2)})`
+  await chair.next('meeting', ({ data }) => data.admins.includes(meeting.user(2)))
+  assert.ok(slow.lines().length < 4000, 'still catching up')
+  await meeting.join(4, late)
+  chair.say('After')
+  await chair.line('After')
+  slow.ws.resume()
+  await slow.line('After')
+  await meeting.join(5, late)
+  await slow.line(`Member ${meeting.name(5)} joined the meeting`)
+
+  const record =
+    await sql`select id from membership_meetingmessagelog where meeting_id = ${meeting.id} order by id`
+  assert.deepEqual(
+    slow.lines().map(({ id }) => id),
+    record.map(({ id }) => id),
+  )
+})
+
 test('in a crowd a client can do without the lines that list voters and proxies; others still get them', async (t) => {
   const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-crowd', '3'] })
   const { sql } = fixture.db

@@ -76,8 +76,8 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
 
 type PaperAsked = { by: MemberId; paper: AskedPaper | Rejection }
 
-/** The maximum number of papers per commit. Signing one takes 1 ms (12 ms on Deno) and delays other commands. */
-export const maxPapers = 4
+/** A commit takes no further request once it has this many papers. Signing one takes 1 ms (12 ms on Deno) and delays other commands. */
+export const maxPapers = 16
 
 /**
  * Decides a run of paper requests. It stops before a repeated request. `answers` holds a rejection or null for

@@ -294,7 +294,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'meeting': {
       const next = { ...state, meeting: frame.data }
       // Chairs are not told of a crowd, so one who has just lost that role cannot know.
-      return isChair(state) && !isChair(next) ? { ...next, wasInCrowd: true } : next
+      if (isChair(next)) return { ...next, here: 0 }
+      return isChair(state) ? { ...next, wasInCrowd: true } : next
     }
     case 'poll':
       // A declaration takes no votes, and its result follows at once.

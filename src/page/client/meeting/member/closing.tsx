@@ -72,7 +72,7 @@ export function CheckCode({ state, code, seal }: CodeProps): JSX.Element {
   return (
     <>
       {found === 'other' && <Alarm text={s('computed.other')} />}
-      <details>
+      <details onToggle={() => found === 'unknown' && checkAgain()}>
         <summary>{s('end.code')}</summary>
         <p class="step-text check-code">
           <code>{code}</code>
@@ -107,7 +107,7 @@ async function check(state: State, seal: Seal): Promise<Computed> {
 
 /** Says whether this page has computed the check code itself, or has only the server's word. */
 function useOwnCheck(state: State, seal: Seal | null): [found: Computed['type'] | 'busy', again: () => void] {
-  // In a crowd thousands of pages would fetch the transcript at once, so there it takes a click.
+  // In a crowd thousands of pages would fetch the transcript at once, so there it waits until the code is unfolded.
   const [attempt, setAttempt] = useState(state.here === 0 ? 1 : 0)
   const [known, setKnown] = useState<{ of: string; found: Computed } | null>(null)
   const of = seal ? `${seal.hash} ${attempt} ${state.log.last >= seal.line}` : ''

@@ -1,4 +1,4 @@
-import { isLastBusiness, seatsIn, words } from '../../voting/item-kinds.ts'
+import { isLastBusiness, seatsIn } from '../../voting/item-kinds.ts'
 import { maxWords } from '../../voting/words.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
@@ -177,30 +177,11 @@ export function hasProposedLittle(agenda: Agenda, member: MemberId): boolean {
   return own.length < 10 && sumOf(own, textOf) <= maxWords
 }
 
-const closing = words(
-  '^(?:(?:close|closing|end) of (?:the )?|(?:schluss|ende) de[rs] |clôture d(?:u |e l[a’] ?)|(?:clausura|cierre) de(?:l| la) )' +
-    '(?:congress|conference|assembly|agm|~kongresses|~tage?s|~versammlung|congrès|assemblée|congreso|asamblea)$|' +
-    '^(?:kongressens|stämmans|årsmötets) avslutande$',
-)
-const motionsTitle = words("^(?:(?:members[’']? )?motions|anträge|motioner|mociones)$")
-
-/** What Plenum adds to an agenda goes before this item. */
+/** Accepted motions and reports of votes go before this item. */
 export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
   subItemsOf(agenda, null).find(
-    ({ by, state, title }) =>
-      by === null && state === 'planned' && (isLastBusiness(title) || closing().test(title)),
+    ({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title),
   )
-
-/** The item before which an accepted motion goes, if the titles suggest one. The agenda shows it there, and it can be moved. */
-function afterAcceptedMotion(agenda: Agenda, motion: Item): Item | undefined {
-  const main = subItemsOf(agenda, null).filter(({ proposed }) => !proposed)
-  const heading = main.findIndex(
-    ({ by, state, title }) =>
-      by === null && (state === 'planned' || state === 'now') && motionsTitle().test(title),
-  )
-  const following = heading === -1 || motion.parent !== null ? [] : main.slice(heading + 1)
-  return following.find(({ by, kind }) => by === null || kind !== 'motion') ?? lastBusinessOf(agenda)
-}
 
 /** No item gets the id of one that was deleted: a draft, or a command that is under way, may still name that. */
 export const nextItemId = ({
@@ -270,9 +251,9 @@ export function changeItem(
     amended: known.amended && text === undefined,
   }
   const isAccepted = known.proposed && known.kind === 'motion' && state === 'planned'
-  const following = isAccepted ? afterAcceptedMotion(agenda, known) : undefined
+  const last = lastBusinessOf(agenda)
   const sibling = agenda.slice(agenda.indexOf(known) + 1).find((one) => one.parent === item.parent)
-  const next = (following ?? sibling)?.id ?? null
+  const next = (isAccepted && last ? last : sibling)?.id ?? null
   const kept = keepsRivals ? counterMotionsOf(agenda, known) : []
   const followers = followersOf(agenda, known, item.state).filter((one) => !kept.includes(one))
   if (followers.some((one) => one.id === asked)) return underVote

@@ -233,10 +233,10 @@ export const refusalCodes = {
   notAdjourned: forPeople('The meeting is not adjourned', '`resume`'),
   longSilence: forPeople(
     'Nothing has happened for six hours: send wasadjourned to say whether the meeting was adjourned',
-    '`newpoll` with a `kind`, while people are checked in from before those hours ended',
+    '`newpoll` with a `kind`, while check-ins or a lasting quorum from before would carry it',
     { label: 'Nothing has happened for six hours' },
   ),
-  noSilence: forPeople('No check-in is in doubt', '`wasadjourned`, unless the event `silence` asks for it'),
+  noSilence: forPeople('Nothing is in doubt', '`wasadjourned`, unless the event `silence` asks for it'),
   noBreakInTyping: forPeople('A meeting that is typed up cannot be adjourned', '`adjourn`'),
   noElectors: forPeople('Nobody here may vote on this question', '`newpoll`'),
   mayNotVote: forPeople(
@@ -588,6 +588,10 @@ export const refusalCodes = {
   motionChanged: forPeople(
     'The text of the motion has changed meanwhile',
     "`amend`, whose `original` is not the motion's text",
+  ),
+  amendmentOvertaken: forPeople(
+    'The words that amendment {item} changes have changed: send reword or fall, or move it anew if it has had a vote',
+    '`newpoll` on that amendment',
   ),
   notOvertaken: forPeople(
     'The words that this amendment changes are still in the motion',

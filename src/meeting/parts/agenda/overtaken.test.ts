@@ -1,11 +1,53 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { casesOf } from '../../../../test/support/long-form.ts'
-import { hold, motion, open, rules } from '../../../../test/support/meeting-rows.ts'
+import {
+  edit,
+  hold,
+  item,
+  motion,
+  open,
+  put,
+  restart,
+  rules,
+  testMeetings,
+  vote,
+} from '../../../../test/support/meeting-rows.ts'
 import { programme } from '../../../../test/support/programme.ts'
 import { PureMeeting } from '../../../../test/support/pure-meeting.ts'
 import { Random, seed } from '../../../../test/support/random.ts'
+import { like } from '../../../../test/support/rows.ts'
 import { againstPresent, isOvertaken, presentText } from './standing/clashes.ts'
+
+const fee = (sum: number, month = 'May'): string => `The fee is ${sum}. It is due in ${month}.`
+const amend = (text: string) => ({ type: 'amend', item: 1, text, original: fee(100) })
+const on = (id: number, more?) => ({ item: id, purpose: 'amendment', ...more })
+const carryFirst = [hold(on(2), 0), edit(1, { text: fee(110) })]
+
+/** An earlier release put an amendment whatever had become of its words. */
+function changeUnderVote({ view: { assembly } }): void {
+  assembly.parts.agenda = assembly.parts.agenda.with(0, { ...assembly.parts.agenda[0], text: fee(110) })
+}
+
+testMeetings(
+  'no amendment is put whose words have gone',
+  [motion('Fee', { text: fee(100) }), [fee(110), fee(120), fee(100, 'June')].map(amend), open],
+  [
+    [hold(on(2), 0), put(on(3)), 'amendmentOvertaken'],
+    [carryFirst, put(on(3)), 'amendmentOvertaken'],
+    [carryFirst, put(on(3, { declared: { result: 'accepted' } })), 'amendmentOvertaken'],
+    [hold(on(3), 1), carryFirst, put(on(3, { repeats: 1 })), 'amendmentOvertaken'],
+    [carryFirst, put(on(3, { purpose: 'side' })), 'done'],
+    [carryFirst, put(on(4)), 'done'],
+    [hold(on(2), 1), put(on(3)), 'done'],
+    [carryFirst, { type: 'reword', item: 3, original: fee(110), text: fee(120) }, put(on(3)), 'done'],
+    [put(on(2, { declared: { result: 'carried' } })), put(on(2)), 'done'],
+    [
+      [put(on(3)), changeUnderVote, restart, vote(1, 0), vote(2, 0), vote(3, 1)],
+      item(3, { outcome: like({ verdict: 'carried' }) }),
+    ],
+  ],
+)
 
 const asMoved = programme(4)
 const figuresIn = (text: string): string[] => text.match(/\d{4}/g) ?? []

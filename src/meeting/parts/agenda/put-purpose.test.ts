@@ -231,14 +231,20 @@ testMeetings('an annulment takes back one result, and what followed from it', st
 ])
 
 const carry = (id) => hold(on(id, 'amendment'), 0)
+const confirm = edit(4, { text: 'We wait. We go.' })
 
 testMeetings(
   'a motion knows which carried amendments its text lacks',
-  [...start, amend(4), amend(4)],
+  [
+    start,
+    edit(4, { text: 'We sell. We go.' }),
+    { ...amend(4), text: 'We wait. We go.' },
+    { ...amend(4), text: 'We sell. We stay.' },
+  ],
   [
     [carry(7), carry(6), item(4, { unconfirmed: [7, 6] })],
-    [carry(6), edit(4, { text: 'We wait.' }), item(4, { unconfirmed: [] })],
-    [carry(6), edit(4, { text: 'We wait.' }), carry(7), item(4, { unconfirmed: [7] })],
-    [carry(6), edit(4, { text: 'We wait.' }), carry(7), annul(2), item(4, { unconfirmed: [6] })],
+    [carry(6), confirm, item(4, { unconfirmed: [] })],
+    [carry(6), confirm, carry(7), item(4, { unconfirmed: [7] })],
+    [carry(6), confirm, carry(7), annul(2), item(4, { unconfirmed: [6] })],
   ],
 )

@@ -17,6 +17,7 @@ import { termsSettingOf } from './desk-data.ts'
 import { hasOtherTerms } from './joint-vote.ts'
 import { isOn, itemOf, noItem, putRefusal } from './items.ts'
 import { decidingCount, isCarried } from './outcome.ts'
+import { isOvertaken, presentText } from './standing/clashes.ts'
 import { allClausesOf, clausesOf, motionsAbove, purposeOf, rivalsOf, wholeOf } from './standing/relations.ts'
 import { topicsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
 import { amendedMotion, isAmendment } from './tree.ts'
@@ -86,6 +87,9 @@ function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejecti
   if (item.separately) return refuse('decidedSeparately')
   // A count takes the place of a declaration, and so annuls it.
   if (isAmendment(item) && isCarried(item) && !decidingCount(item)?.declared) return refuse('decidedBefore')
+  const motion = itemOf(agenda, amendedMotion(item))
+  if (motion && !isCarried(item) && isOvertaken(presentText(agenda, motion), item))
+    return refuse('amendmentOvertaken', { item: item.label })
   const clauses = allClausesOf(agenda, item).filter((one) => isOn(one) && one.state !== 'postponed')
   return clauses.map(({ id }) => putRefusal(agenda, id)).find(Boolean) ?? null
 }

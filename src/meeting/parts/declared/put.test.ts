@@ -102,10 +102,10 @@ testMeetings(
     ],
     [accept(4), item(4, { outcome: { verdict: 'carried', names: [], isDeclared: true, isAccepted: true } })],
     [declared(amendment), item(3, { text: 'We sing.', amended: true })],
-    [amend('We rap.'), accept(4), accept(5), item(3, { text: 'We hum.', amended: true })],
+    [amend('We rap.'), accept(4), accept(5), 'amendmentOvertaken'],
     [accept(4), amend('We rap.'), accept(5), item(3, { text: 'We rap.', original: 'We sing.' })],
     [amend('We rap.'), hold(amendment, 1), accept(5), item(3, { text: 'We rap.' })],
-    [amend('We rap.'), hold(amendment, 0), accept(5), 'textUnconfirmed'],
+    [amend('We sing. We rap.'), hold(amendment, 0), accept(5), 'textUnconfirmed'],
     [
       amend('We rap.'),
       hold(amendment, 0),

@@ -8,7 +8,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Poll, Question } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
 import { ballotData } from '../parts/ballot/frames.ts'
-import { peopleIn, standingOf } from '../voting/census.ts'
+import { isNotBack, peopleIn, standingOf } from '../voting/census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
 import { termsOf, tally, namelessIn } from '../voting/poll.ts'
 import { papersIn } from '../voting/totals.ts'
@@ -109,7 +109,7 @@ export function votesIn(meeting: Meeting, question: Question): (member: MemberId
     poll: id,
     votes: [member, ...heldBy(member)].flatMap((of): VotesData['votes'] => {
       const entry = ledger.entries.get(of)
-      if (!entry) return []
+      if (!entry || (entry.by === null && isNotBack(meeting, member))) return []
       const { state, by, isInAdvance } = rightTo(meeting, question, of)
       const isAdvanceCancelled = entry.state === 'open' && isCancelled(of)
       const vote = {

@@ -4,7 +4,7 @@ import type { Meeting } from '../model/view.ts'
 import type { Connection, MissingData, MissingPerson, MissingPersons } from './data.ts'
 import { isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
 import { isSleeper, rightTo, sleepersFor } from '../voting/right.ts'
-import { hasArrived } from '../voting/census.ts'
+import { hasArrived, isNotBack } from '../voting/census.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
@@ -22,7 +22,7 @@ function connectionOf(meeting: Meeting, person: MemberId): Connection {
   const { assembly, attendees, poll } = meeting
   const presence = attendees.get(person)?.presence.type
   if (presence !== 'here' && assembly?.parts.hall.get(person) === 'booth') return 'booth'
-  if (attendees.get(person)?.notBack && !assembly?.parts.hall.has(person)) return 'lost'
+  if (isNotBack(meeting, person)) return 'lost'
   if (presence) return presence === 'here' ? 'here' : 'lost'
   return poll && isSleeper(meeting, person) ? 'lost' : 'left'
 }

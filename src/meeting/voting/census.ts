@@ -33,6 +33,12 @@ export const peopleIn = (
 export const hasArrived = (attendee: Pick<Attendee, 'notBack'> | undefined): boolean =>
   attendee !== undefined && attendee.notBack === undefined
 
+/** Whether somebody has only a page that stayed open over a break. It must not take their vote from their holder. */
+export const isNotBack = (
+  { attendees, assembly }: Pick<Meeting, 'attendees' | 'assembly'>,
+  person: MemberId,
+): boolean => attendees.get(person)?.notBack !== undefined && !assembly?.parts.hall.has(person)
+
 export const isCheckedIn = ({ hall, late }: People, person: MemberId): boolean =>
   hall?.has(person) === true && !late?.includes(person)
 

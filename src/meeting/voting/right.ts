@@ -3,7 +3,7 @@
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { Poll } from '../model/poll.ts'
-import { isCheckedIn, peopleIn, standingOf, type People } from './census.ts'
+import { isCheckedIn, isNotBack, peopleIn, standingOf, type People } from './census.ts'
 import { nameIn } from './names.ts'
 import { isEntitled } from './roll.ts'
 import type { Elector } from '../model/question.ts'
@@ -202,7 +202,7 @@ export function voteRefusal(view: Attendance, poll: Poll, by: MemberId, member: 
     if (isByRules(member) && holdsAll(assembly.rules.mandates, others.length))
       return refuse('tooManyProxies', { name: nameOf(by) })
   }
-  return state === 'none' || state === 'due' ? refuse('mayNotVote') : null
+  return state === 'none' || state === 'due' || isNotBack(view, by) ? refuse('mayNotVote') : null
 }
 
 /** Whether anybody who has a vote is there. A network outage must not end a poll, however many others remain. */

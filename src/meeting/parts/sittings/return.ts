@@ -5,6 +5,7 @@ import { joinedLine } from '../../model/departure.ts'
 import type { MemberId } from '../../model/member.ts'
 import { changeIn } from '../../model/part.ts'
 import { type Attendee, type InAssembly, isAdjourned } from '../../model/view.ts'
+import { isNotBack } from '../../voting/census.ts'
 import { revokeOnJoin } from '../../voting/mandate.ts'
 
 /** Everybody whose page is connected, or may reconnect. */
@@ -32,6 +33,4 @@ export function comeBack(meeting: InAssembly, by: Attendee): Change {
 }
 
 export const isAsked = (meeting: InAssembly, member: MemberId): boolean =>
-  meeting.attendees.get(member)?.notBack !== undefined &&
-  !meeting.assembly.parts.hall.has(member) &&
-  !isAdjourned(meeting)
+  isNotBack(meeting, member) && !isAdjourned(meeting)

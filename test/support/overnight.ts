@@ -5,7 +5,7 @@ import type { Member } from './meeting-client.ts'
 
 const times = {
   membership_meetingmessagelog: ['t'],
-  'plenum.assembly': ['roll_fixed_at'],
+  'plenum.assembly': ['roll_fixed_at', 'stayed_at'],
   'plenum.item': ['started_at', 'ended_at'],
   'plenum.poll': ['opened_at', 'closes_at', 'ended_at'],
   'plenum.stay': ['came', 'went'],
@@ -24,5 +24,5 @@ export async function passNight(sql: Sql, meeting: number): Promise<void> {
 
 /** For an open meeting in a dump. Its chair is asked once the dump is six hours old. */
 export async function sayAllStayed(desk: Member): Promise<void> {
-  assert.match(await ask(desk, { type: 'wasadjourned', yes: false }), /^(done|No check-in is in doubt)$/)
+  assert.match(await ask(desk, { type: 'wasadjourned', yes: false }), /^(done|Nothing is in doubt)$/)
 }

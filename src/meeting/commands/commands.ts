@@ -37,6 +37,7 @@ import { outcomeOf } from '../voting/poll.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
+import { isInDoubt } from '../parts/sittings/silence.ts'
 import { withVisitorsForgotten } from '../voting/sleepers.ts'
 import { setDeadline } from '../voting/deadline.ts'
 import { unsureQuorumRefusal } from '../assembly/unsure-quorum.ts'
@@ -258,7 +259,7 @@ function openPoll(
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
-  if (draft.assembly && meeting.assembly?.parts.sittings.doubted.length) return refuse('longSilence')
+  if (draft.assembly && isInAssembly(meeting) && isInDoubt(meeting)) return refuse('longSilence')
   if (isTypedUp(meeting) && !draft.assembly?.manner) return refuse('notDatedBack')
   const endedAt = endedPolls.get(draft.question)
   // No vote can be on its way to a declaration, or to hands that are entered again.

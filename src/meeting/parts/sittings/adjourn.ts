@@ -25,12 +25,15 @@ export function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Chang
   return isRejection(ended) ? null : ended
 }
 
+/** Six silent hours that no chair has explained end a lasting quorum, however short the break is that follows. */
 export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (meeting.poll) return refuse('pollUnderWay')
   if (isTypedUp(meeting)) return refuse('noBreakInTyping')
+  const { silentSince } = meeting.assembly.parts.sittings
   return together(
     stored({ type: 'adjourned' }, systemLine('adjourned', { by: by.name })),
+    silentSince === null ? null : lapseBy(meeting, silentSince, now),
     checkOut(meeting, meeting.assembly.parts.hall.keys()),
     awaitReturn(onPages(meeting)),
     endSpeech(meeting, by, now),

@@ -1,5 +1,5 @@
-// A chair may forget to adjourn. After six hours without business, older check-ins carry no decision until a chair has said
-// whether the meeting was adjourned.
+// A chair may forget to adjourn. After six hours without business, older check-ins and a lasting quorum carry no decision
+// until a chair has said whether the meeting was adjourned.
 
 import * as v from 'valibot'
 import type { Rejection } from '../../../hub/rejection.ts'
@@ -14,6 +14,7 @@ import type { MemberId } from '../../model/member.ts'
 import type { Due, WallAt } from '../../model/part.ts'
 import { invalid, missing, refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
+import { isQuorate } from '../../voting/needed.ts'
 import { stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { checkOut } from '../hall/door.ts'
@@ -28,35 +29,42 @@ export const WasAdjournedFields = v.object({
 
 const linesOfBusiness: readonly (LineCode | undefined)[] = ['itemBegun', 'itemClosed', 'floorGiven']
 
-/** The store finds the same moments in the tables. No check-in is old before the first of them is. */
-function isBusiness({ assembly }: InAssembly, whole: Fact): boolean {
+/** The store finds the same moments in the tables. */
+function isBusiness(whole: Fact): boolean {
   if (whole.type === 'said') return whole.lines.some(({ code }) => linesOfBusiness.includes(code))
   if (whole.type === 'assembly') return whole.fact.type === 'rollRead' && whole.fact.isFixed
   if (whole.type !== 'part') return whole.type === 'pollOpened' || whole.type === 'pollEnded'
-  if (whole.part === 'sittings') return whole.fact.type === 'resumed' || whole.fact.type === 'stayed'
-  const isCheckIn = whole.part === 'hall' && whole.fact.type === 'checkedIn' && whole.fact.way !== null
-  return isCheckIn && assembly.parts.hall.size === 1
+  return whole.part === 'sittings' && (whole.fact.type === 'resumed' || whole.fact.type === 'stayed')
 }
 
 export function watchSilence(meeting: InAssembly, whole: Fact, now: Millis): void {
   const state = meeting.assembly.parts.sittings
-  if (isBusiness(meeting, whole)) state.activeAt = now
-  if (state.doubted.length === 0) return
+  if (isBusiness(whole)) state.activeAt = now
+  if (state.silentSince === null) return
   if (whole.type === 'joined') {
     const opened = whole.people.flatMap(({ id, entry }) => (entry === 'opened' ? id : []))
     state.arrived = Array.from(new Set([...state.arrived, ...opened]))
   }
   if (whole.type === 'part' && whole.part === 'hall' && whole.fact.type === 'checkedIn') {
-    const { member } = whole.fact
+    const { member, way } = whole.fact
     state.doubted = state.doubted.filter((one) => one !== member)
-    if (state.doubted.length === 0) state.activeAt ??= now
+    // This check-in can grow old too.
+    if (way !== null) state.activeAt ??= now
   }
 }
 
+/** Whether something from before six silent hours would carry a decision: a check-in, or a quorum that those present do not make. */
+export function isInDoubt({ assembly: { parts, census } }: InAssembly): boolean {
+  const { silentSince, doubted } = parts.sittings
+  return silentSince !== null && (doubted.length > 0 || (census?.quorate === true && !isQuorate(census)))
+}
+
+/** A silence is over without a question once the meeting goes on, and nothing is in doubt. */
 export function silenceDue(meeting: InAssembly): Due | null {
-  const { hall, sittings } = meeting.assembly.parts
-  const { activeAt, doubted } = sittings
-  if (activeAt === null || hall.size === 0 || doubted.length > 0 || isTypedUp(meeting)) return null
+  const { activeAt, silentSince } = meeting.assembly.parts.sittings
+  if (activeAt === null || isTypedUp(meeting)) return null
+  if (silentSince !== null && !isInDoubt(meeting))
+    return { at: -Infinity, change: () => stored({ type: 'stayed' }) }
   return { at: activeAt + longBreakMs, change: () => stored({ type: 'fellSilent' }) }
 }
 
@@ -68,7 +76,7 @@ export function answerSilence(
   now: Millis,
 ): Change | Rejection {
   const { doubted, arrived, silentSince } = meeting.assembly.parts.sittings
-  if (doubted.length === 0 || silentSince === null) return refuse('noSilence')
+  if (silentSince === null || !isInDoubt(meeting)) return refuse('noSilence')
   if (!yes) return stored({ type: 'stayed' }, systemLine('statedStayed', { by: by.name }))
   if (meeting.poll) return refuse('pollUnderWay')
   const adjournedAt = silentSince + minutes * 60_000
@@ -88,8 +96,8 @@ export function answerSilence(
   )
 }
 
-export function silenceEvent({ assembly }: InAssembly, wallAt: WallAt): PartEvent {
-  const { doubted, silentSince } = assembly.parts.sittings
-  if (doubted.length === 0 || silentSince === null) return { type: 'silence', data: null }
+export function silenceEvent(meeting: InAssembly, wallAt: WallAt): PartEvent {
+  const { doubted, silentSince } = meeting.assembly.parts.sittings
+  if (silentSince === null || !isInDoubt(meeting)) return { type: 'silence', data: null }
   return { type: 'silence', data: { since: Math.round(wallAt(silentSince)), checkedIn: doubted.length } }
 }

@@ -105,6 +105,10 @@ testMeetings(
     [aBreak, back(3), sleeps(3), reconnects(3), { present: [1, 2, 3] }],
     [proxy(4, 3), aBreak, { represented: [] }],
     [proxy(3, 2), aBreak, { represented: [3] }],
+    [proxy(3, 2), aBreak, put(), { evesVotes: 0 }],
+    [proxy(3, 2), aBreak, put(), vote(3, 0), 'mayNotVote'],
+    [proxy(3, 2), aBreak, put(), back(3), { evesVotes: 1 }],
+    [proxy(3, 2), aBreak, put(), inHall(3), { evesVotes: 1 }],
     [aBreak, put(), bothVote, { isRunning: true }],
     [aBreak, put(), vote(3, 0), 'mayNotVote'],
     [proxy(4, 3), aBreak, put(), back(3), { evesVotes: 2 }],
@@ -137,7 +141,7 @@ const yes = (more?) => ({ type: 'wasadjourned', yes: true, ...more })
 const no = { type: 'wasadjourned', yes: false }
 
 testMeetings(
-  'after six silent hours, older check-ins carry no decision until the chair has said what happened',
+  'after six silent hours, nothing from before carries a decision until the chair has said what happened',
   [lasting, motion('row'), opens(3), inHall(4, 5), open],
   [
     [hours(5.99), put(), 'done'],
@@ -148,7 +152,7 @@ testMeetings(
     [hours(6), put(), 'longSilence'],
     [hours(6), put({ declared: { result: 'carried' } }), 'longSilence'],
     [hours(6), goTo(1), restart, put(), 'longSilence'],
-    [checkIn(4, null), checkIn(5, null), hours(9), inHall(4), put(), 'done'],
+    [hours(9), inHall(4), checkIn(5, null), { silence: { since: 0, checkedIn: 0 } }],
     [hours(9), inHall(4, 5), put(), { isRunning: true, silence: null }],
     [yes(), 'noSilence'],
     [hours(9), yes({ minutes: 541 }), 'invalid'],
@@ -163,6 +167,41 @@ testMeetings(
     [hours(15), inHall(5, 6), opens(3), yes(), { present: [1, 2, 3, 5, 6], quorate: true }],
     [hours(15), reconnects(3), yes(), { present: [1, 2] }],
     [hours(9), adjourn, { silence: null }],
+    [hours(9), aBreak, put(), 'noQuorum'],
+    [hours(9), inHall(6), hours(9), { silence: like({ checkedIn: 3 }) }],
+  ],
+  observe,
+)
+
+const leaves = (member) => (meeting) => meeting.go(member, 'left')
+
+testMeetings(
+  'without check-ins, the chair is asked only while a decision would rest on the earlier quorum',
+  [lasting, motion('row'), come(4), come(5), open],
+  [
+    [leaves(5), hours(5.99), put(), 'done'],
+    [leaves(5), hours(6), { silence: { since: 0, checkedIn: 0 } }],
+    [leaves(5), hours(6), put(), 'longSilence'],
+    [leaves(5), hours(6), goTo(1), restart, put(), 'longSilence'],
+    [hours(9), leaves(5), hours(1), { silence: { since: 0, checkedIn: 0 } }],
+    [leaves(5), hours(9), no, put(), 'done'],
+    [leaves(5), hours(9), yes(), put(), 'noQuorum'],
+    [hours(9), no, 'noSilence'],
+    [hours(9), put(), 'done'],
+    [leaves(5), hours(9), come(5), hours(0.1), { silence: null }],
+    [leaves(5), hours(9), come(5), goTo(1), leaves(5), put(), 'done'],
+    [leaves(5), night, hours(9), put(), 'noQuorum'],
+  ],
+  observe,
+)
+
+testMeetings(
+  'without check-ins or a lasting quorum, nothing is asked',
+  [open, hours(9)],
+  [
+    [put(), 'done'],
+    [inHall(4), put(), 'done'],
+    [inHall(4), hours(9), put(), 'longSilence'],
   ],
   observe,
 )

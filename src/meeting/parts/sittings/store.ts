@@ -8,13 +8,16 @@ const activeAt = (sql: ISql): PendingQuery<Row[]> => sql`greatest(y.roll_fixed_a
   (select max(called_at) from plenum.request where meeting_id = y.meeting_id),
   (select max(greatest(opened_at, ended_at)) from plenum.poll where meeting_id = y.meeting_id),
   (select max(resumed_at) from plenum.adjournment where meeting_id = y.meeting_id),
-  (select min(came) from plenum.check_in where meeting_id = y.meeting_id and went is null))`
+  (select min(came) from plenum.check_in where meeting_id = y.meeting_id and came > y.silence_noted_at))`
 
 function statementFor(tx: ISql, meeting: number, write: SittingsTypes['write']): PendingQuery<Row[]> {
   switch (write.type) {
     case 'adjourned': {
       const { by = null, minutes = null } = write.stated ?? {}
+      // The select still sees the time that the update clears.
       return tx`
+        with cleared as (
+          update plenum.assembly set silent_since = null, silence_noted_at = null where meeting_id = ${meeting})
         insert into plenum.adjournment (meeting_id, adjourned_at, stated_by)
         select meeting_id, least(silent_since + ${minutes}::int * interval '1 minute', now()), ${by}::text
         from plenum.assembly where meeting_id = ${meeting}`

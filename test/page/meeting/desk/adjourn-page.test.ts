@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
-import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { askAll, confirm, goOn, mainButton, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, press } from '../../../support/in-sight.ts'
 import { assertFits } from '../../../support/member-page.ts'
 import { passNight } from '../../../support/overnight.ts'
@@ -63,8 +63,24 @@ suite('a break', { skip: noChromium }, async () => {
     await time.fill(anHourLater.toISOString().slice(0, 16))
     await goOn(desk, yes, 'Next: Motion 1')
     const stored = await sql`
-      select (adjourned_at - silent_since)::text later from plenum.adjournment join plenum.assembly using (meeting_id)
+      select (adjourned_at - roll_fixed_at)::text later from plenum.adjournment join plenum.assembly using (meeting_id)
       where meeting_id = ${meeting.id}`
     assert.deepEqual([...stored], [{ later: '01:00:00' }])
+  })
+
+  test('a desk that stayed open asks its chair, when another has resumed', async (t) => {
+    const { desk, meeting, sql } = await openSleepyHall(t, browser, {
+      phones: 0,
+      sleepers: 1,
+      chairVotes: true,
+      motions: [{}],
+    })
+    await sql`insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting.id}, ${meeting.user(1)})`
+    await askAll(await meeting.join(1, v1), { type: 'adjourn' }, { type: 'resume' })
+    const answer = button(desk, 'Yes, I am back')
+    await assertFits(desk, 'are-you-back-desk', answer)
+    await press(answer)
+    await answer.waitFor({ state: 'detached' })
+    await desk.getByText('2 of 2 present').waitFor()
   })
 })

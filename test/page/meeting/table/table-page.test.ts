@@ -3,7 +3,8 @@ import { after, suite, test } from 'node:test'
 import { signedMinutes } from '../../../support/advance.ts'
 import { ask, houseRules } from '../../../support/assembly.ts'
 import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
-import { chooseMajority, confirm } from '../../../support/desk-page.ts'
+import { decisionsOf } from '../../../support/decisions.ts'
+import { askAll, chooseMajority, confirm } from '../../../support/desk-page.ts'
 import { button, laptop, press } from '../../../support/in-sight.ts'
 import { LongVote } from '../../../support/long-vote.ts'
 import { openMailingClub } from '../../../support/mailing-club.ts'
@@ -17,6 +18,8 @@ import {
   tick,
   write,
 } from '../../../support/organise-vote.ts'
+import { assertFits } from '../../../support/member-page.ts'
+import { passNight } from '../../../support/overnight.ts'
 import { lookAt, pressInMore, scrollAndPress } from '../../../support/preparing.ts'
 import { pressEach, pressRare } from '../../../support/secretary-pages.ts'
 
@@ -406,5 +409,52 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await press(button(page, 'Give it to the chair'))
     await link(page, `Minutes of ${day}`).first().waitFor()
     await page.getByText('Whoever chairs votes for you').first().waitFor()
+  })
+
+  test('next morning the page asks whether the meeting was adjourned, and the list has both days', async (t) => {
+    const present = (way) => members.map((user) => ({ type: 'checkin', user, way }))
+    const carry = (item: number, question: string) => ({
+      ...{ type: 'newpoll', kind: 'motion', question, minutes: 5, item, purpose: 'motion' },
+      declared: { result: 'carried' },
+    })
+    const id = await club.schedule(ada, { title: 'Two days' })
+    const desk = await club.join(id, ada)
+    await askAll(
+      desk,
+      { type: 'rules', rules: { ...houseRules, quorum: { ...houseRules.quorum, at: 'opening' } } },
+      ...['Roof', 'Boat'].map((title) => ({
+        type: 'item',
+        kind: 'motion',
+        title,
+        text: `We buy the ${title}.`,
+      })),
+      ...present('paper'),
+      { type: 'open' },
+      carry(1, 'Roof'),
+      ...present(null),
+    )
+    await club.plenum.kill()
+    await passNight(club.db.sql, id)
+    await club.start(['-rate', '0'])
+    const page = await open(t, `/meeting/${await keyPath(id, ada)}`)
+    await press(button(page, 'More'))
+    await press(button(page, 'Round a table'))
+    const yes = button(page, 'Yes: take attendance anew')
+    const why = page.getByText('Those who are here now make no quorum.')
+    await assertFits(page, 'was-adjourned-table', why, yes, button(page, 'No, everybody stayed'))
+    await press(yes)
+    await yes.waitFor({ state: 'detached' })
+
+    await askAll(await club.join(id, ada), ...present('paper'), carry(2, 'Boat'), { type: 'finish' })
+    await minutesOf(id)
+    await decisionsOf(club)
+    const office = await club.visit(t, browser, 'decisions', { viewport: laptop })
+    await office.getByRole('searchbox').fill('We buy the')
+    await office
+      .getByRole('listitem')
+      .filter({ hasText: 'We buy the Boat.' })
+      .getByText(/^\d+ \w+ \d{4}$/)
+      .waitFor()
+    await lookAt(office, 'decisions-two-days')
   })
 })

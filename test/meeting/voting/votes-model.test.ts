@@ -3,13 +3,14 @@ import { test } from 'node:test'
 import type { Checker } from '../../../src/meeting/parts/ballot/check.ts'
 import { checkBallots } from '../../../src/meeting/parts/ballot/published.ts'
 import type { Ballot } from '../../../src/meeting/parts/ballot/texts.ts'
-import { ask, enroll } from '../../support/assembly.ts'
+import { ask, enroll, toldOf } from '../../support/assembly.ts'
 import { fetch } from '../../support/fetch.ts'
 import { isLong } from '../../support/long-form.ts'
-import type { Member } from '../../support/meeting-client.ts'
+import { connect, type Member } from '../../support/meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture } from '../../support/meeting-fixture.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { NodesFixture, openNodes } from '../../support/nodes.ts'
+import { passNight } from '../../support/overnight.ts'
 import { Random } from '../../support/random.ts'
 import { checkerOf, makePaper, secretPollOf, secretRules, stampOf } from '../../support/secret-vote.ts'
 import { openServerFixture } from '../../support/server-fixture.ts'
@@ -18,7 +19,8 @@ import { until } from '../../support/until.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
 
 // Members act only on what the server tells them, as pages do. The model knows nothing of the server's code: it follows
-// who is where, who holds whose proxy, and which votes were accepted.
+// who is where, who holds whose proxy, and which votes were accepted. Its numbers are places: a substitute and a delegate
+// change theirs.
 
 const seeds = Array.from({ length: isLong ? 40 : 2 }, (_, n) => n + 1)
 const stepsPerPhase = 16
@@ -32,11 +34,25 @@ const latecomers = [5, 6, 7, 8]
 const onPaper = [9, 10]
 /** They are members without a vote: by their status, by their age, and by a future day of joining. They attend all the time. */
 const voteless = [12, 13, 14]
-/** They vote in advance. The last of them comes without a phone, and always when the hall is counted. */
+/** A substitute waits here, and then the delegate who has given up a place. */
+const bench = voteless[0]
+/** They vote in advance, and keep those votes in any place. The last of them comes without a phone, and always when the hall is counted. */
 const inAdvance = [4, 5, 6, 8, 11]
 const advanceAnswer = (one: number, item: number): number => (one + item) % 3
 /** The items that were answered in advance. */
 const items = { named: 1, secret: 2, hidden: 3, acclamation: 4, hands: 5 }
+/** A motion that was answered in advance too, and its competing amendments by the sums that they propose. */
+const feeItem = 6
+const amendments = new Map([
+  [110, 7],
+  [120, 8],
+  [130, 9],
+])
+const feeText = (sum: number): string => `The fee is ${sum}. It is due in May.`
+/** It lasts once it is reached, and is three fifths of all members. */
+const quorum = { at: 'opening', need: [3, 5], atLeast: true, represented: true }
+const needed = 9
+const breaks = ['lunch', 'night', 'forgotten', 'forgotten without check-ins', 'all stayed'] as const
 /** Each member's weight, as a fraction. */
 const weights = [
   [1n, 10n],
@@ -69,6 +85,9 @@ const byHeads = { base: 'cast', need: [1, 3], atLeast: false, tie: 'fails' }
 
 /** `hands` is a named vote by heads, in which the hall gives totals. */
 type Mode = 'named' | 'hidden' | 'secret' | 'hands'
+type Break = (typeof breaks)[number]
+/** A vote on the fee. `sum` is the one in the words that are put. */
+type OnFee = { item: number; purpose: string; question: string; sum: number }
 type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
 
 class Assembly {
@@ -80,8 +99,19 @@ class Assembly {
   /** How often each accident happened. */
   readonly #seen: Map<string, number>
   readonly #here = new Map<number, Member>()
+  /** The ids of all who have ever joined or been checked in. */
+  readonly #hasCome = new Set<number>()
   readonly #lost = new Set<number>()
+  /** They have yet to arrive since the last break, whether they are connected or not. */
+  readonly #notBack = new Set<number>()
+  readonly #inHall = new Set<number>()
+  readonly #breaks: Break[]
+  #isQuorumReached = true
+  /** The member in each place. */
+  readonly #seated = [...weights.keys(), ...voteless]
   readonly #holders = new Map<number, number>()
+  /** The meeting has allowed their proxies, so these stay with a holder who gives up their place. */
+  readonly #waived = new Set<number>()
   /** Who has the role of chair, and who has given their proxy to whoever has it, the oldest first. */
   #presiding = 0
   readonly #forChair = new Set<number>()
@@ -92,6 +122,7 @@ class Assembly {
   #poll = {
     id: 0,
     question: '',
+    answers: [0, 1, 2],
     checker: null as Checker | null,
     isUrnOpen: false,
     isOver: true,
@@ -99,10 +130,11 @@ class Assembly {
   /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
   #electors = new Set<number>()
   #used = new Map<number, Use>()
-  /** The members who are not of the class that votes on the question. */
+  /** The members who are not of the class that votes on the question, or are barred. The barred cast no proxies either. */
   #outside: number[] = []
+  #barred: number[] = []
   #followsSecretCount = false
-  #lastItem = Object.keys(items).length
+  #lastItem = Math.max(...amendments.values())
 
   constructor(
     house: NodesFixture,
@@ -116,6 +148,7 @@ class Assembly {
     this.#meeting = meeting
     this.#random = random
     this.#seen = seen
+    this.#breaks = random.shuffled(breaks)
   }
 
   async play(): Promise<void> {
@@ -133,8 +166,12 @@ class Assembly {
       otherNames: 'lapse',
     }
     const draft = { question: 'Which?', kind: 'choice', answers: ['A', 'B', 'C'], majority }
+    const majorities = { ordinary: { ...secretRules.majorities.ordinary, tie: 'fails' } }
     for (const command of [
-      { type: 'rules', rules: { ...secretRules, quorumBase: 'members', votingAge: 16, advance } },
+      {
+        type: 'rules',
+        rules: { ...secretRules, quorum, majorities, quorumBase: 'members', votingAge: 16, advance },
+      },
       { type: 'weights', weights: given },
       ...Object.keys(items).map((title) => ({
         type: 'item',
@@ -147,22 +184,30 @@ class Assembly {
           ...(title === 'secret' && { majority: null }),
         },
       })),
+      { type: 'item', kind: 'motion', title: 'Fee', text: feeText(100) },
+      ...Array.from(amendments.keys(), (sum) => ({
+        type: 'amend',
+        item: feeItem,
+        title: `Fee of ${sum}`,
+        text: feeText(sum),
+      })),
     ])
       await this.#chair(command)
     for (const one of inAdvance) await this.#voteInAdvance(one)
     await this.#chair({ type: 'open' })
     for (const mode of ['named', 'hidden', 'hands'] as const) await this.#decide(mode)
+    await this.#decideFee()
     await this.#acclaim()
     await this.#decide('secret')
     this.#followsSecretCount = true
-    await this.#decide('secret', ['Ann', 'Ben'])
+    await this.#decide('secret', { bloc: ['Ann', 'Ben'] })
     await this.#chair({ type: 'annul', poll: this.#poll.id, reason: 'Ben had withdrawn' })
     await this.#chair({ type: 'finish' })
     const path = `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/minutes.json`
     const { status, texts } = await verifyBoth(JSON.parse((await this.#node.get(path)).body))
     assert.equal(status, 0, texts.join('\n'))
-    const [yes, no] = [0, 1].map((n) => [...this.#used.values()].filter(({ answer }) => answer === n).length)
-    for (const text of texts) assert.equal(/annulled by .*; elected: "Ann", "Ben"/.test(text), yes > no, text)
+    for (const text of texts)
+      assert.equal(/annulled by .*; elected: "Ann", "Ben"/.test(text), this.#isCarried, text)
     for (const member of this.#here.values()) await member.close()
   }
 
@@ -170,8 +215,20 @@ class Assembly {
     return this.#house.nodes.at(-1)
   }
 
+  get #isCarried(): boolean {
+    const [yes, no] = [0, 1].map((n) => [...this.#used.values()].filter(({ answer }) => answer === n).length)
+    return yes > no
+  }
+
+  #user(one: number): number {
+    return this.#meeting.user(this.#seated[one])
+  }
+
   async #voteInAdvance(one: number): Promise<void> {
-    const answers = Object.values(items).map((item) => ({ item, choice: advanceAnswer(one, item) }))
+    const answers = [...Object.values(items), feeItem].map((item) => ({
+      item,
+      choice: advanceAnswer(one, item),
+    }))
     const origin = `http://${this.#node.listen}`
     const reply = await fetch(
       `${origin}/meeting/${this.#meeting.id}/${this.#meeting.key(one)}/vote.answers`,
@@ -186,7 +243,7 @@ class Assembly {
 
   /** Whoever has a vote can stop an acclamation. One that nobody stops elects without a count, and no vote in advance is in it. */
   async #acclaim(): Promise<void> {
-    for (const one of [...regulars, ...voteless]) await this.#come(one)
+    for (const one of [...regulars, ...voteless]) await this.#arrive(one)
     for (const isObjected of [true, false]) {
       const question = `Cem by acclamation, after ${this.#poll.id}?`
       const terms = {
@@ -203,7 +260,7 @@ class Assembly {
       const { id: poll } = await secretPollOf(this.#page(0), question)
       this.#poll.id = poll
       const late = latecomers[poll % latecomers.length]
-      await this.#come(late)
+      await this.#arrive(late)
       assert.notEqual(await ask(this.#page(1), { type: 'vote', question, vote: 1 }), 'done')
       assert.notEqual(await ask(this.#page(voteless[0]), { type: 'object', poll }), 'done')
       assert.equal(
@@ -218,45 +275,195 @@ class Assembly {
     }
   }
 
-  /** Adds the votes in advance that have to count to those that were cast, and returns their members. */
-  #addAdvance(mode: Mode, atStart: number[]): number[] {
-    const standing = inAdvance.filter(
+  /** Once an amendment is carried, each of the others is put only in new words, or falls. */
+  async #decideFee(): Promise<void> {
+    let fee = 100
+    const settlings = this.#random.shuffled(['reword', 'fall'])
+    for (const [sum, item] of this.#random.shuffled([...amendments])) {
+      const onFee = { item, purpose: 'amendment', question: `Fee of ${sum}`, sum }
+      const words = { item, original: feeText(fee), text: feeText(sum) }
+      if (fee !== 100) {
+        const { purpose, question } = onFee
+        await this.#isRefused({ item, purpose, question }, /send reword or fall/)
+        const type = settlings.pop()
+        await this.#chair({ type, ...words })
+        this.#count(`amendment: ${type}`)
+        if (type === 'fall') continue
+      } else assert.match(await ask(this.#page(0), { type: 'fall', item }), /still in the motion$/)
+      await this.#decide('hands', { onFee })
+      if (!this.#isCarried) continue
+      fee = sum
+      await this.#chair({ type: 'item', item: feeItem, text: feeText(fee) })
+    }
+    const onFee = { item: feeItem, purpose: 'motion', question: 'Fee', sum: fee }
+    await this.#decide('hands', { onFee })
+  }
+
+  async #isRefused(terms: object, why: RegExp): Promise<void> {
+    const question = { type: 'newpoll', kind: 'motion', question: 'Now?', minutes: 30, item: null, ...terms }
+    assert.match(await ask(this.#page(0), question), why)
+  }
+
+  /** The member on the bench takes a place, and gives theirs back now and then. */
+  async #substitute(): Promise<void> {
+    const open = [...weights.keys()].filter((one) => one !== 0 && one !== this.#presiding)
+    const own = this.#seated[bench]
+    const place = open.includes(own) && this.#random.chance(0.4) ? own : this.#random.pick(open)
+    if (this.#inHall.has(place)) await this.#checkIn(place, null)
+    const [user, replaces] = [this.#user(bench), this.#user(place)]
+    await this.#chair({ type: 'roll', user, entitled: true, replaces, confirmed: true })
+    this.#count(place === own ? 'place handed back' : 'place taken')
+    if (inAdvance.includes(this.#seated[place])) this.#count('vote in advance goes with delegate')
+    for (const [principal, holder] of this.#holders) {
+      if (principal === place || (holder === place && !this.#waived.has(principal))) {
+        this.#endProxy(principal)
+        this.#count('proxy ends with place')
+      } else if (holder === place || holder === bench)
+        this.#holders.set(principal, holder === place ? bench : place)
+    }
+    this.#endProxy(place)
+    this.#followChair()
+
+    const substitute = this.#page(bench)
+    const delegate = this.#here.get(place)
+    ;[this.#seated[place], this.#seated[bench]] = [this.#seated[bench], this.#seated[place]]
+    this.#here.set(place, substitute)
+    if (delegate) this.#here.set(bench, delegate)
+    else this.#here.delete(bench)
+    for (const people of [this.#lost, this.#notBack]) if (people.delete(place)) people.add(bench)
+    // Without a vote, a delegate who comes late has to be let in.
+    if (!this.#hasCome.has(replaces)) {
+      await (await this.#meeting.connect(this.#seated[bench])).next('disconnect')
+      await this.#chair({ type: 'admit', user: replaces })
+    }
+    await this.#arrive(bench)
+    if (!everybody.includes(place)) await this.#go(place, 'left')
+  }
+
+  /** A bar is personal: it takes the vote of a substitute, and not that of a barred delegate's substitute. */
+  #chooseBarred(): number[] {
+    const taken = [...weights.keys()].filter((place) => this.#seated[place] !== place)
+    if (taken.length === 0) return []
+    const place = this.#random.pick(taken)
+    const isDelegate = this.#seated[bench] === place && this.#random.chance(0.5)
+    this.#count(isDelegate ? 'barred delegate' : 'barred substitute')
+    return [isDelegate ? bench : place]
+  }
+
+  async #takeBreak(kind: Break): Promise<void> {
+    this.#count(`break: ${kind}`)
+    const isAdjourned = kind === 'lunch' || kind === 'night'
+    if (isAdjourned) await this.#chair({ type: 'adjourn' })
+    if (kind === 'forgotten without check-ins') for (const one of this.#inHall) await this.#checkIn(one, null)
+    if (kind !== 'lunch') await this.#restart(() => passNight(this.#house.fixture.db.sql, this.#meeting.id))
+    if (!isAdjourned) await toldOf(this.#page(0), 'silence')
+    await this.#isRefused({ anyway: true }, isAdjourned ? /is adjourned$/ : /send wasadjourned/)
+
+    const [opener, ...sleepers] = this.#random.shuffled(everybody.filter((one) => !this.#here.has(one)))
+    if (opener !== undefined) await this.#come(opener, 'opened')
+    for (const one of sleepers) if (this.#lost.has(one) && this.#random.chance(0.5)) await this.#come(one)
+    if (isAdjourned) await this.#chair({ type: 'resume' })
+    else {
+      const answer = await ask(this.#page(0), { type: 'wasadjourned', yes: kind !== 'all stayed' })
+      const isInDoubt = this.#inHall.size > 0 || this.#attendance().counted < needed
+      assert.equal(answer, isInDoubt ? 'done' : 'Nothing is in doubt')
+      if (!isInDoubt || kind === 'all stayed') return
+    }
+    // Opening a page during a break is no arrival.
+    for (const one of this.#here.keys())
+      if (one !== 0 && (isAdjourned || one !== opener)) this.#notBack.add(one)
+    this.#lost.clear()
+    this.#inHall.clear()
+    if (kind !== 'lunch') this.#isQuorumReached = false
+  }
+
+  /** Members come one by one until there is a quorum. */
+  async #reachQuorum(): Promise<void> {
+    for (const one of [0, ...this.#random.shuffled(everybody)]) {
+      await this.#arrive(one)
+      const { counted } = this.#attendance()
+      await this.#chair({ type: 'census' })
+      const lines = this.#page(0).lines()
+      const { message } = lines.findLast(({ message }) => /^(For the quorum|Present or)/.test(message))
+      assert.match(message, new RegExp(`^[\\w ]+: ${counted} of ${weights.length} `))
+      if (this.#isQuorumReached && counted < needed) this.#count('quorum lasts')
+      this.#isQuorumReached ||= counted >= needed
+      if (this.#isQuorumReached) return
+      await this.#isRefused({}, /quorum/)
+      this.#count('no quorum after a night')
+    }
+  }
+
+  #attendance(): { present: number; counted: number } {
+    const places = [...weights.keys()]
+    const isPresent = (one?: number): boolean => this.#inHall.has(one) || this.#hasArrived(one)
+    const counts = (one: number): boolean =>
+      isPresent(one) || isPresent(this.#holders.get(one)) || inAdvance.includes(this.#seated[one])
+    return { present: places.filter(isPresent).length, counted: places.filter(counts).length }
+  }
+
+  async #checkIn(one: number, way: 'paper' | null): Promise<void> {
+    await this.#chair({ type: 'checkin', user: this.#user(one), way })
+    this.#hasCome.add(this.#user(one))
+    if (way) this.#inHall.add(one)
+    else this.#inHall.delete(one)
+  }
+
+  /** Adds the votes in advance on an item that have to count to those that were cast, and returns their members. */
+  #addAdvance(item: number, atStart: number[]): number[] {
+    const standing = [...weights.keys()].filter(
       (one) =>
-        mode !== 'secret' &&
+        inAdvance.includes(this.#seated[one]) &&
         !this.#outside.includes(one) &&
         !this.#used.has(one) &&
         (this.#replacedBy === 'voting' || (!atStart.includes(one) && this.#voterOf(one) === undefined)),
     )
     for (const one of standing) {
       this.#electors.add(one)
-      this.#used.set(one, { by: one, answer: advanceAnswer(one, items[mode]) })
+      this.#used.set(one, { by: one, answer: advanceAnswer(this.#seated[one], item) })
     }
     return standing
   }
 
-  async #decide(mode: Mode, bloc?: string[]): Promise<void> {
-    for (const one of [...regulars, ...voteless]) await this.#come(one)
+  /** What happens between two votes. */
+  async #prepare(mode: Mode, isOnBloc: boolean): Promise<void> {
+    for (const one of [...regulars, ...voteless]) await this.#arrive(one)
     if (mode === 'hidden') await this.#overloadNextChair()
-    await this.#passChair(mode === 'hidden' || bloc ? 'elected' : 'appointed')
+    await this.#passChair(mode === 'hidden' || isOnBloc ? 'elected' : 'appointed')
     for (const _ of latecomers) await this.#changeProxy()
-    for (const one of onPaper)
-      await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
-    const question = bloc ? 'Ann and Ben?' : `Which, ${mode}?`
+    await this.#substitute()
+    const kind = this.#breaks.pop()
+    if (kind) await this.#takeBreak(kind)
+    await this.#reachQuorum()
+    for (const one of voteless) await this.#arrive(one)
+    // A class needs its own quorum, and a ballot box enough voters.
+    if (mode === 'hidden' || mode === 'secret') for (const one of regulars) await this.#arrive(one)
+    for (const one of onPaper) await this.#checkIn(one, 'paper')
+  }
+
+  async #decide(mode: Mode, { bloc, onFee }: { bloc?: string[]; onFee?: OnFee } = {}): Promise<void> {
+    await this.#prepare(mode, bloc !== undefined)
+    const question = onFee?.question ?? (bloc ? 'Ann and Ben?' : `Which, ${mode}?`)
+    const item = onFee?.item ?? items[mode]
     this.#outside = mode === 'hidden' ? [1, 8] : []
+    // A class lists those who had its places at first.
     const members = [...weights.keys()]
       .filter((one) => !this.#outside.includes(one))
       .map((one) => this.#meeting.user(one))
+    this.#barred = mode === 'named' || mode === 'hands' ? this.#chooseBarred() : []
+    this.#outside.push(...this.#barred)
     await this.#chair({
       type: 'newpoll',
-      kind: 'choice',
-      answers: ['A', 'B', 'C'],
+      ...(onFee ? { kind: 'motion', purpose: onFee.purpose } : { kind: 'choice', answers: ['A', 'B', 'C'] }),
       ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
-      ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
+      ...(!bloc && { item, advanceKnown: mode !== 'named' || this.#barred.length > 0 }),
+      barred: this.#barred.map((one) => this.#user(one)),
       mode: mode === 'hands' ? 'named' : mode,
       hallTotals: true,
       question,
       minutes: 30,
-      ...(mode === 'secret' ? { fewAgree: true } : { majority: mode === 'hands' ? byHeads : majority }),
+      ...(mode === 'secret' && { fewAgree: true }),
+      ...(mode !== 'secret' && !onFee && { majority: mode === 'hands' ? byHeads : majority }),
       ...(mode === 'hidden' && { class: { name: 'Rowers', members } }),
     })
     const told = await secretPollOf(this.#page(0), question)
@@ -270,21 +477,25 @@ class Assembly {
       [told.census?.entitled, told.census?.members],
       [members.length, mode === 'hidden' ? undefined : weights.length + voteless.length],
     )
-    for (const one of [...voteless, ...this.#outside.slice(0, 1)])
+    if (mode !== 'hidden') assert.equal(told.census?.present, this.#attendance().present)
+    if (onFee) assert.equal(told.text, feeText(onFee.sum))
+    for (const one of [...voteless, ...this.#outside].filter((one) => this.#here.has(one)))
       assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
     this.#poll = {
       id: told.id,
       question,
+      // Most are in favour, so that amendments overtake each other.
+      answers: onFee ? [0, 0, 0, 0, 1, 2] : [0, 1, 2],
       checker,
       isUrnOpen: false,
       isOver: false,
     }
-    const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
+    const atStart = everybody.filter((one) => this.#voterOf(one) !== undefined)
     this.#electors = new Set()
     this.#used = new Map()
     await this.#countPapers(mode)
-    const tooLate = { type: 'checkin', user: this.#meeting.user(inAdvance.at(-1)) }
-    await this.#chair({ ...tooLate, way: 'paper' })
+    const tooLate = inAdvance.at(-1)
+    await this.#checkIn(tooLate, 'paper')
     await this.#settle()
     await this.#playPhase()
     if (checker) {
@@ -296,18 +507,22 @@ class Assembly {
         'every paper could be cast',
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
-    await this.#checkResult(mode, this.#addAdvance(mode, atStart))
-    await this.#chair({ ...tooLate, way: null })
+    // Nobody has answered in advance on another sum.
+    const countsAdvance = mode !== 'secret' && (!onFee || onFee.sum === 100)
+    await this.#checkResult(mode, countsAdvance ? this.#addAdvance(item, atStart) : [])
+    await this.#checkIn(tooLate, null)
   }
 
   async #countPapers(mode: Mode): Promise<void> {
     const { id: poll } = this.#poll
-    const votes = onPaper.map((one) => {
-      const answer = (poll + one) % 3
-      this.#electors.add(one)
-      this.#used.set(one, { by: one, answer })
-      return { member: this.#meeting.user(one), answer }
-    })
+    const votes = onPaper
+      .filter((one) => !this.#barred.includes(one))
+      .map((one) => {
+        const answer = (poll + one) % 3
+        this.#electors.add(one)
+        this.#used.set(one, { by: one, answer })
+        return { member: this.#user(one), answer }
+      })
     const tally = [0, 1, 2].map((n) => votes.filter(({ answer }) => answer === n).length)
     const count =
       mode === 'secret' || mode === 'hands' ? { totals: { papers: votes.length, tally } } : { votes }
@@ -332,7 +547,7 @@ class Assembly {
         members.filter((one) => onPaper.includes(one)),
       )
       assertShares(
-        shares.parts.advance[n],
+        shares.parts.advance?.[n] ?? '0',
         members.filter((one) => before.includes(one)),
       )
     }
@@ -357,6 +572,7 @@ class Assembly {
       if (step === restartAt) await this.#restart()
       else if (random.chance(0.2)) await this.#changeProxy()
       else if (!this.#here.has(one)) await this.#come(one)
+      else if (this.#notBack.has(one) && random.chance(0.5)) await this.#arrive(one)
       else if (random.chance(0.6)) await this.#act(one, random.chance(0.3))
       else await this.#go(one, random.chance(0.7) ? 'lost' : 'left')
       await this.#settle()
@@ -367,7 +583,7 @@ class Assembly {
     // Those who are here vote first, so the question has to wait for the others.
     for (const one of new Set([...this.#here.keys(), ...regulars, ...this.#lost, ...withPapers])) {
       if (this.#poll.isOver) break
-      await this.#come(one)
+      await this.#arrive(one)
       await this.#settle()
       await this.#act(one, false)
       await this.#settle()
@@ -376,7 +592,16 @@ class Assembly {
 
   /** Who can cast this member's vote now. */
   #voterOf(member: number): number | undefined {
-    return [member, this.#holders.get(member)].find((one) => one !== undefined && this.#here.has(one))
+    return this.#castersOf(member).find((one) => this.#hasArrived(one))
+  }
+
+  #castersOf(member: number): number[] {
+    const holder = this.#holders.get(member)
+    return holder === undefined || this.#barred.includes(holder) ? [member] : [member, holder]
+  }
+
+  #hasArrived(one: number): boolean {
+    return this.#here.has(one) && !this.#notBack.has(one)
   }
 
   /** Waits until everybody has been told everything, and checks what they were told. */
@@ -395,9 +620,7 @@ class Assembly {
     const open = Array.from(this.#electors).filter((one) => !this.#used.has(one))
     if (poll.isOver) {
       const mayStillVote = (one: number): boolean =>
-        this.#voterOf(one) !== undefined ||
-        this.#lost.has(one) ||
-        this.#lost.has(this.#holders.get(one) ?? -1)
+        this.#castersOf(one).some((caster) => this.#here.has(caster) || this.#lost.has(caster))
       const unused = everybody.filter((one) => !this.#used.has(one) && !this.#outside.includes(one))
       if (!poll.checker) assert.deepEqual(unused.filter(mayStillVote), [], 'the question waits for these')
       return
@@ -406,6 +629,7 @@ class Assembly {
       await page.caughtUp()
       const due = open.filter((member) => this.#voterOf(member) === one)
       assert.deepEqual(this.#listed(one, 'open'), due.toSorted(byNumber), `the open votes of ${one}`)
+      if (this.#notBack.has(one)) this.#count('asked whether back')
       const used = everybody.filter((member) => this.#used.get(member)?.by === one)
       assert.deepEqual(
         this.#listed(one, poll.checker ? 'drawn' : 'cast'),
@@ -421,25 +645,25 @@ class Assembly {
     const told = this.#page(one).frames.findLast((frame) => frame.type === 'votes')?.data
     const votes = told?.poll === this.#poll.id ? told.votes : []
     return [...everybody, ...voteless].filter((member) =>
-      votes.some((vote) => vote.for === this.#meeting.user(member) && vote.state === state),
+      votes.some((vote) => vote.for === this.#user(member) && vote.state === state),
     )
   }
 
   /** A member does all that their page offers. If `isCut`, the connection fails as the first command is sent. */
   async #act(one: number, isCut: boolean): Promise<void> {
-    const { id: poll, question, checker, isUrnOpen, isOver } = this.#poll
+    const { id: poll, question, answers, checker, isUrnOpen, isOver } = this.#poll
     if (isOver) return
     if (isUrnOpen) return await this.#castPapers(one)
     for (const member of this.#listed(one, 'open')) {
       const use: Use = {
         by: one,
-        answer: this.#random.below(3),
+        answer: this.#random.pick(answers),
         ...(checker && { paper: await makePaper(checker) }),
       }
       const asked = use.paper
         ? { type: 'paper', blinded: use.paper.blinded }
         : { type: 'vote', question, vote: use.answer }
-      const command = { ...asked, poll, for: this.#meeting.user(member) }
+      const command = { ...asked, poll, for: this.#user(member) }
       this.#used.set(member, use)
       if (!isCut) {
         assert.equal(await ask(this.#page(one), command), 'done')
@@ -466,7 +690,7 @@ class Assembly {
       const use = this.#used.get(member)
       assert.ok(use?.paper)
       const told = this.#page(one).frames.filter((frame) => frame.type === 'paper')
-      const paper = told.find(({ data }) => data.poll === id && data.for === this.#meeting.user(member))
+      const paper = told.find(({ data }) => data.poll === id && data.for === this.#user(member))
       assert.ok(paper, `${one} was sent the paper of ${member}`)
       if (use.ballot) continue
       use.ballot = await (await use.paper.unblind(paper.data.signed))(use.answer)
@@ -478,15 +702,16 @@ class Assembly {
     const { sql } = this.#house.fixture.db
     await Promise.all(this.#posted)
     const { id, checker } = this.#poll
-    const uses = Array.from(this.#used).sort(([one], [other]) => one - other)
+    const uses = Array.from(this.#used).sort(([one], [other]) => this.#user(one) - this.#user(other))
     const { data } = await this.#page(0).next('pollend', ({ data }) => data.id === id)
     assert.deepEqual(
       data.tally,
       [0, 1, 2].map((n) => uses.filter(([, { answer }]) => answer === n).length),
     )
     assert.equal(data.outcome.advance?.cast ?? 0, before.length)
+    if (data.kind === 'motion') assert.equal(data.outcome.carried, this.#isCarried)
     this.#poll.isOver = true
-    const user = (one: number): number => this.#meeting.user(one)
+    const user = (one: number): number => this.#user(one)
     if (!checker) {
       if (mode !== 'hands') this.#checkShares(data.outcome, before)
       const stored = await sql`
@@ -521,17 +746,19 @@ class Assembly {
     const [first, ...others] = latecomers
     const next = (this.#presiding % 3) + 1
     const record = (one: number, holder, more = {}) =>
-      this.#chair({ type: 'mandate', principal: this.#meeting.user(one), holder, ...more })
+      this.#chair({ type: 'mandate', principal: this.#user(one), holder, ...more })
     assert.ok(others.length > secretRules.mandates.perHolder)
     for (const one of latecomers) await record(one, null)
     this.#forChair.clear()
     this.#resting.clear()
+    this.#waived.clear()
     await record(first, 'chair')
     this.#holders.set(first, this.#presiding)
     this.#forChair.add(first)
     for (const one of others) {
-      await record(one, this.#meeting.user(next), { waiver: 'The meeting agreed' })
+      await record(one, this.#user(next), { waiver: 'The meeting agreed' })
       this.#holders.set(one, next)
+      this.#waived.add(one)
     }
     await this.#chair({ type: 'visitor', name: 'The manager' })
   }
@@ -547,7 +774,7 @@ class Assembly {
         await this.#chair({
           type: 'appoint',
           role: 'chair',
-          user: this.#meeting.user(one),
+          user: this.#user(one),
           appointed: one !== former,
         })
     this.#followChair()
@@ -556,7 +783,7 @@ class Assembly {
   /** The role and the desk come with the acceptance, and the former chair loses both. */
   async #electChair(): Promise<void> {
     const item = ++this.#lastItem
-    const name = this.#meeting.name(this.#presiding)
+    const name = this.#meeting.name(this.#seated[this.#presiding])
     const question = `${name} in the chair?`
     await this.#chair({ type: 'item', kind: 'election', title: question })
     await this.#chair({
@@ -599,7 +826,7 @@ class Assembly {
   async #changeProxy(): Promise<void> {
     const principal = this.#random.pick(latecomers)
     const holder = this.#holders.has(principal) && this.#random.chance(0.6) ? null : 1 + this.#random.below(3)
-    const letter = { principal: this.#meeting.user(principal), holder: holder && this.#meeting.user(holder) }
+    const letter = { principal: this.#user(principal), holder: holder && this.#user(holder) }
     const answer = await ask(this.#page(0), {
       type: 'mandate',
       ...letter,
@@ -607,18 +834,32 @@ class Assembly {
     })
     if (answer !== 'done') return assert.match(answer, / holds as many votes as the rules allow$/)
     this.#count(holder === null ? 'proxy taken back' : 'proxy given')
+    this.#endProxy(principal)
     if (holder === this.#presiding) this.#forChair.add(principal)
-    else this.#forChair.delete(principal)
-    if (holder === null) this.#holders.delete(principal)
-    else this.#holders.set(principal, holder)
-    this.#resting.delete(principal)
+    if (holder !== null) this.#holders.set(principal, holder)
     if (this.#poll.isOver) this.#followChair()
   }
 
-  async #come(one: number): Promise<void> {
+  #endProxy(principal: number): void {
+    for (const proxies of [this.#holders, this.#forChair, this.#resting, this.#waived])
+      proxies.delete(principal)
+  }
+
+  /** A page that has lost its connection reconnects by itself, which is no arrival. */
+  async #come(one: number, entry = this.#lost.has(one) ? 'reconnected' : 'opened'): Promise<void> {
     if (this.#here.has(one)) return
-    this.#here.set(one, await this.#meeting.join(one, { protocols: ['plenum.v1'] }))
+    const path = `/ws/meeting/${this.#meeting.id}/${this.#meeting.key(this.#seated[one])}/0?page=${entry}`
+    const page = await connect(this.#house, path, { protocols: ['plenum.v1'] })
+    await page.next('messages')
+    this.#here.set(one, page)
+    this.#hasCome.add(this.#user(one))
     this.#lost.delete(one)
+    if (entry === 'opened') this.#notBack.delete(one)
+  }
+
+  async #arrive(one: number): Promise<void> {
+    await this.#come(one)
+    if (this.#notBack.delete(one)) assert.equal(await ask(this.#page(one), { type: 'back' }), 'done')
   }
 
   /** Around a secret vote, the server keeps a lost connection to itself. These members come back at once. */
@@ -638,14 +879,15 @@ class Assembly {
     }
     if (how === 'lost') this.#lost.add(one)
     this.#count(how)
-    await this.#page(0).next('removeuser', ({ data }) => data.id === this.#meeting.user(one))
+    await this.#page(0).next('removeuser', ({ data }) => data.id === this.#user(one))
   }
 
-  async #restart(): Promise<void> {
+  async #restart(meanwhile?: () => Promise<void>): Promise<void> {
     this.#count('restart')
     await Promise.all(this.#posted)
     const nodes = [...this.#house.nodes]
     await Promise.all(nodes.map((node) => node.kill()))
+    await meanwhile?.()
     const hidden = [...this.#here.keys()].filter((one) => this.#isLossHidden(one))
     for (const one of this.#here.keys()) this.#lost.add(one)
     this.#here.clear()
@@ -700,19 +942,14 @@ test('whatever accidents happen, each member is offered their votes, and each vo
       })
   }
   t.diagnostic(JSON.stringify(Object.fromEntries(seen)))
-  assert.deepEqual(Array.from(seen.keys()).sort(), [
-    ...[
-      'answer lost',
-      'hidden loss',
-      'left',
-      'lost',
-      'paper outlives proxy',
-      'proxy follows chair',
-      'proxy given',
-      'proxy rests',
-      'proxy taken back',
-      'restart',
-    ],
-    'vote outlives proxy',
-  ])
+  const expected = [
+    ...['answer lost', 'hidden loss', 'left', 'lost', 'restart'],
+    ...['proxy follows chair', 'proxy given', 'proxy rests', 'proxy taken back'],
+    ...['paper outlives proxy', 'vote outlives proxy'],
+    ...breaks.map((kind) => `break: ${kind}`),
+    ...['asked whether back', 'no quorum after a night', 'quorum lasts'],
+    ...['place taken', 'place handed back', 'proxy ends with place', 'vote in advance goes with delegate'],
+    ...['barred delegate', 'barred substitute', 'amendment: fall', 'amendment: reword'],
+  ]
+  assert.deepEqual(Array.from(seen.keys()).sort(), expected.sort())
 })

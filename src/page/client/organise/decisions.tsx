@@ -44,7 +44,9 @@ export function DecisionList({
     <ul class="decision-list">
       {withCorrectionsMarkedOnce(decisions).map((one, n) => (
         <li key={`${one.meeting} ${one.place}`}>
-          {isWhole && n > 0 && one.day !== decisions[n - 1]?.day && <p class="hint">{dayOf(one.day)}</p>}
+          {isWhole && n > 0 && one.day !== decisions[n - 1]?.day && (
+            <p class="hint decision-day">{dayOf(one.day)}</p>
+          )}
           <p dir="auto">{one.name}</p>
           <Outcome {...one} />
           <Words {...one} />

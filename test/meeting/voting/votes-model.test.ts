@@ -935,11 +935,9 @@ test('whatever accidents happen, each member is offered their votes, and each vo
       insert into plenum.member (member_id, entitled, is_voteless, born_on, joined_on)
       values (${passive}, false, true, null, null), (${child}, true, false, current_date, null),
         (${newcomer}, true, false, null, current_date + 3)`
-    await new Assembly(house, seed % 4 < 2 ? 'attending' : 'voting', meeting, new Random(seed), seen)
-      .play()
-      .catch((cause: unknown) => {
-        throw new Error(`the assembly of seed ${seed} went wrong`, { cause })
-      })
+    const replacedBy = seed % 4 < 2 ? 'attending' : 'voting'
+    const assembly = new Assembly(house, replacedBy, meeting, new Random(seed), seen)
+    await t.test(`the assembly of seed ${seed}`, () => assembly.play())
   }
   t.diagnostic(JSON.stringify(Object.fromEntries(seen)))
   const expected = [

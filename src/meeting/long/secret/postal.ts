@@ -193,13 +193,14 @@ export async function confirmPostalCount(
   // The same request again.
   if (entry?.isConfirmed && entry.version === version) return
   requireWaitingForPost(vote)
+  if (!(await readElection(tx, meeting))?.hasKey) throw refused('keyLost')
   if (!entry) throw new Refused(refuse('nothingEntered'), 409)
   if (entry.version !== version) throw new Refused(refuse('countChanged'), 409)
   if (entry.isOutdated) throw refused('otherEnvelopes')
   const isOwn = await isOwnEntry(tx, vote, post, by)
   const refusal = isOwn && (await ownCountRefusal(tx, vote, by))
   if (refusal) throw refusal
-  const isFew = entry.envelopes > 0 && entry.envelopes < minVoters
+  const isFew = entry.envelopes > 0 && entry.counts.some((count) => papersIn(count) < minVoters)
   if (isFew) await encryptPost(tx, vote, post.opened, entry.counts)
   await tx`update plenum.postal_count set is_confirmed = true where meeting_id = ${meeting}`
   await recordIncident(tx, meeting, {

@@ -188,6 +188,17 @@ test('a few postal ballots are encrypted into the box, and no outlet has their t
   assert.equal((await verifyBoth(forged(({ long }) => (long.terms.leastBallots = 4)))).status, 1)
 })
 
+test('five envelopes are encrypted too, if only four of their papers are valid', async () => {
+  const people = await make({ questions: [motion('Buy?')] }, { leastBallots: 1 })
+  const { vote } = people
+  await people.cast(ada, 0)
+  const version = await enterPost(vote, [bo, cy, di, ed, flo], { ...totals([0, 4, 0]), invalid: 1 })
+  assert.equal(await asChair(vote, 'postconfirm', { version }), 'ok')
+  await vote.reaches('over')
+  const [{ totals: stored, decision }] = (await vote.minutes()).json.facts.polls
+  assert.deepEqual([stored.post, decision.outcome.tally], [{ encrypted: 4, invalid: 1 }, [1, 4, 0]])
+})
+
 test('belenios-tool accepts the archive of a vote with postal ballots', { skip: noTool }, async () => {
   const people = await make({ group: 'RFC-3526-2048' })
   const { vote } = people

@@ -58,7 +58,12 @@ import {
   reminderColumns,
   signatureColumns,
 } from './long/secret/schema.ts'
-import { losesAnswers, secretPeriodTable, withheldChoice } from './long/secret-period-schema.ts'
+import {
+  losesAnswers,
+  pastSecretPeriods,
+  secretPeriodTable,
+  withheldChoice,
+} from './long/secret-period-schema.ts'
 import { postalTables } from './long/secret/postal-schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables, inheritedLapses } from './long/advance/schema.ts'
@@ -386,6 +391,7 @@ const migrations: Migrations = {
   174: `
   -- The members who were on the board at the opening, or null if there were none.
   alter table plenum.assembly add opened_board integer[]`,
+  176: pastSecretPeriods,
 }
 
 const site: ForeignTables = {

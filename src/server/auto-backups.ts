@@ -247,6 +247,8 @@ export class AutoBackups {
     // `look` deletes those with secrets, and reports one that will not go.
     const exempt = [...lastBeforeSecrets(own, periods, made), ...holdingSecrets(own, periods)]
     for (const old of surplus(all, fresh)) if (!exempt.includes(old)) await rm(old.path, { force: true })
+    // No look follows a stop.
+    if (occasion === 'stop') await this.#forget(this.#replaced(own))
     this.#state = 'on'
     this.#told = ''
     log({ level: 'info', event: 'backupMade', occasion, file: fresh.path })

@@ -114,7 +114,6 @@ export function testStageDumps(age: DumpAge): void {
             assert.deepEqual(treasurer.tally, [2, 0, 1])
             assert.deepEqual(treasurer.election.elected, [0])
             await assertProven(people)
-            if (point === 'done') return
             const periods = await club.db.sql`
               select since <= opened_at "coversOpening" from plenum.secret_period p join plenum.long_vote on meeting_id = vote_id
               where vote_id = ${people.vote.id} and p.until is not null`

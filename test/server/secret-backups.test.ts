@@ -130,6 +130,19 @@ test('each count deletes the backups with its own secrets, and no others', async
   assert.deepEqual([...place.hidden.keys(), await undeletable()], [undefined])
 })
 
+test('a server that is stopped right after a count leaves no answers in its folder', async () => {
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  await stop(club)
+  await club.start([...flags, '-poll', '2'])
+  const inFolder = async () => (await holding(vote)).filter((name) => name.startsWith(folder))
+  assert.notDeepEqual(await inFolder(), [])
+  await vote.end()
+  await stop(club)
+  assert.deepEqual(await inFolder(), [])
+  await club.start(flags)
+})
+
 test('nothing is deleted off-site until a new backup has been read back from there', async () => {
   const vote = await onlyTotals()
   await vote.cast(bo, 1)

@@ -15,6 +15,16 @@ export const secretPeriodTable = `
   where phase <> 'over' and (e.server_key is not null or (terms ->> 'names' = 'totals'
     and exists (select from plenum.written_vote where meeting_id = l.meeting_id and choice is not null)))`
 
+/** A vote that was over at the upgrade has its period until its first minutes, by when its secrets had been deleted. */
+export const pastSecretPeriods = `
+  insert into plenum.secret_period (vote_id, since, until)
+  select meeting_id, case when e.statement is null then coalesce(opened_at, planned_at) else least(planned_at, opened_at) end,
+    coalesce((select min(made_at) from plenum.minutes where meeting_id = l.meeting_id),
+      case when phase = 'over' then closed_at end, now())
+  from plenum.long_vote l left join plenum.election e using (meeting_id)
+  where phase in ('counted', 'over') and (e.meeting_id is not null or (terms ->> 'names' = 'totals' and opened_at is not null))
+  on conflict do nothing`
+
 /** SQL for the choices of row `t` in a download. */
 export const withheldChoice = `
   case when t.meeting_id not in (select meeting_id from plenum.long_vote where terms ->> 'names' = 'totals') then t.choice end`

@@ -33,6 +33,7 @@ export async function tryCopiedAddresses(club: Association, own: Window, other: 
   ])
   const id = await club.schedule(ada, { title: 'Spring meeting' })
   await club.ok('POST', `/meetings/${id}/papers?name=Accounts.pdf`, Buffer.from('%PDF-1.4\n%%EOF\n'))
+  await club.ok('PUT', '/club-rules?name=Rules.pdf&day=2020-01-01', Buffer.from('%PDF-1.4\n%%EOF\n'))
   await club.call('GET', `/meetings/${id}/invitations/print`)
   const vote = await makeLongVote(club, { chair: ada })
   const [keys, voteKeys, home] = [await club.keys(id), await club.keys(vote.id), await homeOf(club, bo)]

@@ -11,6 +11,7 @@ import {
   handleOf,
   isHandle,
   keyBehind,
+  keysSent,
   provenKind,
   sendProbes,
   storeKey,
@@ -49,7 +50,7 @@ function belowPrefix(publicUrl: string | null, path: string): string {
   return publicUrl === null ? path : new URL(publicUrl + path).pathname
 }
 
-const pathsOf = (publicUrl: string | null, { meeting }: KeyPlace, key: string): string[] =>
+const pathsOf = (publicUrl: string | null, { meeting }: Pick<KeyPlace, 'meeting'>, key: string): string[] =>
   cookiePaths(meeting, handleOf(key)).map((path) => belowPrefix(publicUrl, path))
 
 /** Deletes the cookie of the key or handle in the request's address. */
@@ -58,6 +59,16 @@ export function forgetKey(c: Context, publicUrl: string | null): void {
   if (!place) return
   const key = keyBehind(c, place.shown)
   deleteKey(c, key, pathsOf(publicUrl, place, key))
+}
+
+export function forgetMeetingKey(c: Context, publicUrl: string | null, meeting: number, key: string): void {
+  deleteKey(c, key, pathsOf(publicUrl, { meeting: String(meeting) }, key))
+}
+
+/** A member's page fetches the keys of all their meetings, so it goes too. Its cookies come only below /join. */
+function forgetDevice(c: Context, publicUrl: string | null): void {
+  forgetKey(c, publicUrl)
+  for (const key of keysSent(c)) deleteKey(c, key, pathsOf(publicUrl, { meeting: null }, key))
 }
 
 /** Leads a browser from a key to its handle, once it has shown that it keeps cookies. Any other stays at the key. */
@@ -108,7 +119,7 @@ export function handlesForKeys(deps: HandleDeps): MiddlewareHandler {
     if (!place) return next()
     if (isHandle(place.shown)) return serveHandle(c, next, place, deps)
     if (c.req.header(cookieHeader) === 'delete') {
-      forgetKey(c, deps.publicUrl)
+      forgetDevice(c, deps.publicUrl)
       return Promise.resolve(c.text('the cookie is deleted\n', 200, headers))
     }
     const isEntrance = isReading(c) && isBrowser(c) && /^[\w-]{54}$/.test(place.shown)

@@ -27,6 +27,10 @@ export function keyBehind(c: Context, shown: string): string {
   return handleOf(key) === shown ? key : ''
 }
 
+/** The keys in all cookies of the request. */
+export const keysSent = (c: Context): string[] =>
+  Object.entries(getCookie(c)).flatMap(([name, key]) => (name.endsWith(handleOf(key)) ? [key] : []))
+
 /** The key of a route that has `:key` in its path. Links take that parameter itself, which may be a handle. */
 export const keyOf = (c: Context): string => keyBehind(c, c.req.param('key') ?? '')
 

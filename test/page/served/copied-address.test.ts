@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { freePort } from '../../../demo/port.ts'
 import { isOfSecretVote } from '../../../src/page/client/ballot-box/types.ts'
 import { nameFor } from '../../../src/page/client/kit/hash.ts'
+import { houseRules } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { noChromium, openPage, servePages, visit } from '../../support/browser.ts'
 import { tryCopiedAddresses, withHandle } from '../../support/copied-addresses.ts'
@@ -15,6 +16,7 @@ import { assertInSight, button, press, smallPhone } from '../../support/in-sight
 import { makeLongVote } from '../../support/long-vote.ts'
 import { createMeetingFixture } from '../../support/meeting-fixture.ts'
 import { putSecretMotion, said, stageAssembly, tab } from '../../support/member-page.ts'
+import { give } from '../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
 import { until } from '../../support/until.ts'
 
@@ -103,6 +105,40 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await scrollAndPress(button(page, 'Forget me on this device'))
     await assertInSight(askForLink(page))
     assert.deepEqual(await keptKeys(page), [])
+  })
+
+  test('a vote’s page, the member’s page and the finished desk each forget both a key and the page that fetches it', async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const [ada] = await club.addMembers([{ name: 'Ada Müller', email: 'ada@example.org' }, { name: 'Bo Ek' }])
+    await makeLongVote(club, { chair: ada })
+    const home = await homeOf(club, ada)
+    const page = await openPage(t, browser, club.plenum, home, { mayComplain, viewport: smallPhone })
+    async function forget(name: string): Promise<void> {
+      assert.equal((await keptKeys(page)).length, 2)
+      await button(page, 'Forget me on this device').scrollIntoViewIfNeeded()
+      await lookAt(page, name)
+      await scrollAndPress(button(page, 'Forget me on this device'))
+      await assertInSight(askForLink(page))
+      assert.deepEqual(await keptKeys(page), [])
+      await page.goto(club.origin + home)
+    }
+    await press(button(page, 'Read and vote'))
+    await radio(page, 'Yes').waitFor()
+    await page.goBack()
+    await forget('forget-home')
+
+    await press(button(page, 'Read and vote'))
+    await press(radio(page, 'Yes'))
+    await press(button(page, /^Review/))
+    await press(button(page, 'Send my vote'))
+    await button(page, 'Change my vote').waitFor()
+    await forget('forget-vote')
+
+    const id = await club.schedule(ada)
+    const desk = await club.join(id, ada)
+    await give(desk, { type: 'rules', rules: houseRules }, { type: 'open' }, { type: 'finish' })
+    await page.goto(`${club.origin}/meeting/${id}/${(await club.keys(id)).get(ada)}`)
+    await forget('forget-desk')
   })
 
   test('a meeting without rules offers the same on leaving it', async (t) => {

@@ -28,7 +28,7 @@ import { isMotion, readMotions, storeApology } from '../../../meeting/api.ts'
 import { noteFetched, replaceEarlierLink } from '../../sign-in/bindings.ts'
 import { readOwnSignIns } from '../../sign-in/members.ts'
 import { readPlaces, takePlace } from './places.ts'
-import { serveDisconnection, serveEndedHome, serveSignOut } from './leaving.ts'
+import { serveDisconnection, serveEndedHome, serveForgetting, serveSignOut } from './leaving.ts'
 import { asVisitBySignIn } from './to-ballot.ts'
 import { noticePage, ownSignIns } from './sign-in-pages.ts'
 import { readZone } from '../../../secretariat/zone.ts'
@@ -129,6 +129,7 @@ export async function serveHome(c: Context, deps: ApiDeps, shown: string): Promi
   const action = c.req.method === 'POST' ? c.req.query('to') : undefined
   if (action === 'out') return await serveSignOut(c, deps, secret, t)
   if (!owner) return await serveEndedHome(c, deps, secret, t)
+  if (action === 'forget') return serveForgetting(c, deps, shown, await readEntries(sql, owner.id))
   if (action === 'disconnect') return await serveDisconnection(c, deps, owner.id, t)
   if (c.req.query('data') !== undefined)
     return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)
@@ -172,7 +173,7 @@ export async function serveHome(c: Context, deps: ApiDeps, shown: string): Promi
     cards: await readCards(sql, owner, postTextsIn(t.language)),
     openItems: owner.isMember ? await readOwnItems(sql, owner.id) : [],
     past,
-    club: owner.isMember ? await clubMarkup(sql, `?list=${encodeURIComponent(secret)}&rules`, t) : null,
+    club: owner.isMember ? await clubMarkup(sql, `?list=${encodeURIComponent(shown)}&rules`, t) : null,
     signIns: ownSignIns(
       {
         ...(await readOwnSignIns(sql, config.provider, owner.id)),

@@ -1,9 +1,11 @@
-// The ways in which a member's page ends: by signing out, by disconnecting its account, or by expiring.
+// The ways in which a member's page ends: by signing out, by being forgotten on a device, by disconnecting its account, or by expiring.
 import type { Context } from 'hono'
-import { forgetKey } from '../../../edge/handles/handles.ts'
+import { forgetKey, forgetMeetingKey } from '../../../edge/handles/handles.ts'
+import { privateHeaders } from '../../../edge/html/document.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { InvitationTexts } from '../../invitations/notice.ts'
+import type { Entry } from '../../invitations/own-links.ts'
 import { disconnectOwnAccount } from '../../sign-in/connections.ts'
 import { findSignedInMember, signOut } from '../../sign-in/sign-out.ts'
 import type { ApiDeps } from '../api.ts'
@@ -27,6 +29,18 @@ export async function serveSignOut(
   // A ballot signs out by a script, and then goes to this address.
   c.header('content-location', `?list=${secret}&to=${isDone ? 'left' : 'out'}`)
   return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'notSignedOut', t), config, t))
+}
+
+/** Deletes the cookies of the page and of its meetings. The page's address then asks for the link. */
+export function serveForgetting(
+  c: Context,
+  { config }: ApiDeps,
+  shown: string,
+  entries: readonly Entry[],
+): Response {
+  forgetKey(c, config.url)
+  for (const { meeting, key } of entries) forgetMeetingKey(c, config.url, meeting, key)
+  return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(shown)}` })
 }
 
 export async function serveDisconnection(

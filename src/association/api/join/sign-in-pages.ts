@@ -1,4 +1,5 @@
 // What members see of signing in. They go there by links, since the pages' policy stops a form that leads to another site.
+import { isHandle } from '../../../edge/handles/key-cookie.ts'
 import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
@@ -67,6 +68,9 @@ export function refusedPage(
 export const signOutForm = (secret: string, t: InvitationTexts): Markup =>
   markup`<form method="post" action="?list=${secret}&amp;to=out"><button>${textsIn(t.language)('signOut')}</button></form>`
 
+const forgetForm = (handle: string, t: InvitationTexts): Markup =>
+  markup`<form method="post" action="?list=${handle}&amp;to=forget"><button class="link">${textsIn(t.language)('forget')}</button></form>`
+
 /** The end of a member's page. Whoever gets no mail can only see here that somebody else has come in. */
 export function ownSignIns(
   {
@@ -89,5 +93,5 @@ export function ownSignIns(
   return markup`${n === 0 ? null : markup`<details><summary>${s('earlier', { n })}</summary><ul>${rows}</ul><p class="hint">${s('earlier.about')}</p></details>`}
 ${bound === null ? null : markup`<details><summary>${s('bound', { account: bound })}</summary><p class="hint">${s('bound.about')}</p><form method="post" action="?list=${secret}&amp;to=disconnect"><button>${s('disconnect')}</button></form></details>`}
 ${mayConnect ? markup`<p><a href="${signInUrl(config)}?connect=${secret}">${s('connect', { provider })}</a></p>` : null}
-${isSignedIn ? signOutForm(secret, t) : null}`
+${isSignedIn ? signOutForm(secret, t) : isHandle(secret) ? forgetForm(secret, t) : null}`
 }

@@ -18,3 +18,12 @@ export async function askAboutCookie(
     failed?.()
   }
 }
+
+/** Deletes the cookies of the meeting's key in `address` and of any member's page, and shows that they are gone. */
+export async function forgetDevice(address: string): Promise<void> {
+  const invitation = address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1')
+  // Beside pgeu-system there is no member's page, and the proxy may not know that address.
+  await request(invitation, { headers: { 'plenum-cookie': 'delete' } }).catch(() => null)
+  await askAboutCookie(address, 'delete')
+  location.reload()
+}

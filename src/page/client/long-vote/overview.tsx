@@ -3,9 +3,11 @@ import { useState } from 'preact/hooks'
 import type { VoteData, WrittenResult } from '../../../meeting/long/data.ts'
 import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
+import { hasHandle, withKey } from '../kit/key.ts'
+import { forgetDevice } from '../kit/key-cookie.ts'
 import type { Result } from '../live/protocol.ts'
 import { Decided, Vacancies } from '../ballot/decided.tsx'
-import { MainButton } from '../ballot/step.tsx'
+import { Link, MainButton } from '../ballot/step.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
@@ -166,6 +168,9 @@ export function Overview({
             <a class="link" href={linkPath}>
               {t('meeting')}
             </a>
+          )}
+          {!visit && hasHandle() && (
+            <Link onPress={() => void forgetDevice(withKey(linkPath))}>{t('visit.forget')}</Link>
           )}
         </p>
       )}

@@ -3,7 +3,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import english from '../../../texts/en/device.json' with { type: 'json' }
 import { useArmed } from '../kit/dialog.tsx'
-import { askAboutCookie } from '../kit/key-cookie.ts'
+import { forgetDevice } from '../kit/key-cookie.ts'
 import { hasHandle } from '../kit/key.ts'
 import { request } from '../kit/request.ts'
 import { catalogue } from '../kit/texts.ts'
@@ -51,8 +51,7 @@ export function OwnDevice(): JSX.Element | null {
   async function forget(): Promise<void> {
     if (!isArmed) return
     client.leave()
-    await askAboutCookie(withKey(pagePath), 'delete')
-    location.reload()
+    await forgetDevice(withKey(pagePath))
   }
   if (!hasHandle()) return null
   return (

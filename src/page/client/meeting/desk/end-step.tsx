@@ -9,6 +9,7 @@ import { UnsavedWarning } from './unsaved-entries.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { decisionsShown } from '../../proceedings/decisions.ts'
 import { DecisionList } from '../../proceedings/outcome.tsx'
+import { usePart } from '../use-part.ts'
 import { ProposalsLeft } from './proposals.tsx'
 
 const fewItems = 8
@@ -25,6 +26,7 @@ export function ItemsLeftOpen({ open }: { open: readonly Item[] }): JSX.Element 
 export function EndStep({ state, children }: { state: State; children?: ComponentChildren }): JSX.Element {
   const { agenda, meeting, seal } = state
   const isOver = meeting?.state !== 'open'
+  const { part: device } = usePart('device', isOver)
   const decided = decisionsShown(state).filter(({ item }) => item.voted)
   return (
     <>
@@ -40,6 +42,7 @@ export function EndStep({ state, children }: { state: State; children?: Componen
       {!isOver && <p class="hint">{t('end.more')}</p>}
       <DecisionList state={state} look="rows desk-decisions" />
       {isOver && seal && <CheckCode state={state} code={digestText(seal.hash)} seal={seal} />}
+      {isOver && device && <device.OwnDevice />}
     </>
   )
 }

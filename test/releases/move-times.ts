@@ -8,7 +8,8 @@ function unsignedRows({ name, columns }: Table): string {
   if (name === 'plenum.seal' || name === 'public.membership_meetingmessagelog')
     return 'meeting_id not in (select meeting_id from plenum.seal)'
   if (name === 'public.membership_meeting') return `id not in ${finished}`
-  if (columns.includes('meeting_id')) return `(meeting_id in ${finished}) is not true`
+  const meeting = columns.find((column) => column === 'meeting_id' || column === 'vote_id')
+  if (meeting) return `(${meeting} in ${finished}) is not true`
   if (columns.includes('poll_id'))
     return `(poll_id in (select id from plenum.poll where meeting_id in ${finished})) is not true`
   return 'true'

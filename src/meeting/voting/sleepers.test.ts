@@ -40,7 +40,7 @@ function observe({ meeting, poll, result }) {
     is: poll ? (poll.secret?.phase ?? 'running') : result?.ending,
     missing: missingAt(view),
     missingElsewhere: missingAt(follower),
-    expected: meeting.told('members', 'poll')?.expected,
+    expected: meeting.told('others', 'poll')?.expected,
     lost: asleepIn(view, []).lost?.people.map(({ id }) => id),
     unsure: asleepIn(view, []).unsure?.people.map(({ id }) => id),
     unsureElsewhere: asleepIn(follower, []).unsure?.people.map(({ id }) => id),

@@ -35,8 +35,10 @@ function representedBy(meeting: InAssembly, holder: MemberId): Represented {
   }
 }
 
-const removals: Finder = (meeting, { depart = [], ban }, by) =>
+/** Somebody who is marked as gone has left by themselves. */
+const removals: Finder = (meeting, { depart = [], ban, acts = [] }, by) =>
   depart.flatMap((member): Happening[] => {
+    if (acts.some((act) => act.kind === 'markedGone' && act.member === member)) return []
     const { roll } = meeting.assembly
     const held = representedBy(meeting, member)
     const isVoter = roll === null || (roll.has(member) && !isVoteless(roll, member))

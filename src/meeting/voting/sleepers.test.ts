@@ -105,6 +105,7 @@ function observeGone(state) {
     rows: (missingIn(view) ?? asleepIn(view, []).lost)?.persons.people.map(rowOf),
     checkedIn: Array.from(view.assembly.parts.hall.keys()),
     marked: state.writes.flatMap(({ acts = [] }) => acts.map(({ kind, member, by }) => [kind, member, by])),
+    incidents: state.writes.flatMap(({ incidents = [] }) => incidents.map(({ type }) => type)),
   }
 }
 
@@ -244,6 +245,9 @@ testMeetings(
       gone(5),
       { codes: ['markedGoneBetween', 'left'], marked: [['markedGone', 5, 'Ada']] },
     ],
+    [quorumOf(5), counted, gone(5), { incidents: [] }],
+    [counted, put(), endWith(5), { incidents: [] }],
+    [counted, { type: 'kick', user: 5, canrejoin: true }, { incidents: ['removed'] }],
     [quorumOf(5), counted, gone(5), put(), 'noQuorum'],
     [quorumOf(5), counted, gone(5), restart, put({ anyway: true }), { missing: [1, 2, 3, 4] }],
     [quorumOf(5), counted, gone(4), { marked: [], unsure: [5] }],

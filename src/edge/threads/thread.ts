@@ -15,10 +15,19 @@ export const threadEndedCode = 'THREAD_ENDED'
 function heapLimits(): WorkerOptions {
   // At a stated limit, Deno 2.9 drops a message's handler without any event, so its job would hold its locks for ever.
   if ('Deno' in globalThis) return {}
-  // By itself V8 lets the heap of a thread that counts grow to four times what it holds. The flag is the whole process's.
-  setFlagsFromString('--heap-growing-percent=25')
   const maxOldGenerationSizeMb = Math.ceil(getHeapStatistics().heap_size_limit / 2 ** 20)
   return { resourceLimits: { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 12 } }
+}
+
+let threads = 0
+
+/**
+ * By itself V8 lets the heap of a thread that counts grow to four times what it holds. Its flag is the whole process's, and
+ * costs a busy room a tenth more CPU, so it is set only while there are threads.
+ */
+function countThreads(change: 1 | -1): void {
+  threads += change
+  if (!('Deno' in globalThis)) setFlagsFromString(`--heap-growing-percent=${threads > 0 ? 25 : 0}`)
 }
 
 /** Runs a program with `require`, which Deno lacks. Given the program itself, Node would parse it twice, to see if it is a module. */
@@ -60,6 +69,7 @@ export class Thread<Theirs extends Offer> {
   }
 
   #start(): Running<Theirs> {
+    countThreads(1)
     const worker = new Worker(starter, { eval: true, workerData: this.#script(), ...heapLimits() })
     const running = { worker, channel: new Channel<Theirs>(worker, this.#own) }
     worker.on('error', (error: Error) => this.#end(running, error.message))
@@ -77,6 +87,7 @@ export class Thread<Theirs extends Offer> {
   #end(running: Running<Theirs>, cause: string): void {
     if (this.#running !== running) return
     this.#running = null
+    countThreads(-1)
     running.channel.close(Object.assign(new Error(`a thread has ended: ${cause}`), { code: threadEndedCode }))
     void running.worker.terminate()
   }

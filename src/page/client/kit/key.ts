@@ -1,5 +1,5 @@
-// A page's address has a handle in place of the key, if the browser keeps cookies (src/edge/handles). Links and reading keep the
-// handle. A change and a websocket need the key, and what the browser has stored is filed under it.
+// A page's address has a handle in place of the key, if the browser keeps cookies (src/edge/handles). Links keep the
+// handle. A change and a websocket need the key, as does a read that must outlast a lost cookie, and what the browser has stored is filed under it.
 import { askAboutCookie } from './key-cookie.ts'
 import { awaitQuietly } from './unready.ts'
 

@@ -571,4 +571,6 @@ export function missingVoters({ poll, people }: State): Person[] | null {
 const find = (state: State, id: string): Entry | undefined => state.queue.find((entry) => entry.id === id)
 
 /** What the chair has chosen at this desk and not yet started, by item. `base` and `words` are what the item had then. */
-export type UnstartedChoices = Readonly<Record<number, { chosen: Chosen; base: Chosen; words: string }>>
+export type UnstartedChoices = Readonly<
+  Record<number | `after ${number}`, { chosen: Chosen; base: Chosen; words: string }>
+>

@@ -470,7 +470,8 @@ function atResult(state: State, result: Result): Actions {
     }
   const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
   const next = isBeforeWhole ? withSubItems(state, now, atItem(state, now)).main : goOn(state, now)
-  const toRunOff: Action[] = runOff ? [{ says: 'do.runOff', set: toReview(runOff) }] : tie ? [awaited] : []
+  const toRound = (terms: Draft): Partial<Local> => toReview(withUnstarted(state, terms))
+  const toRunOff: Action[] = runOff ? [{ says: 'do.runOff', set: toRound(runOff) }] : tie ? [awaited] : []
   const refill: Action[] =
     emptySeats > 0 && now?.kind === 'election' && !tie
       ? [
@@ -501,12 +502,12 @@ function atResult(state: State, result: Result): Actions {
           {
             says: 'do.runnerUp',
             values: { names: t.list(runnersUp.bloc) },
-            set: toReview(runnersUp),
+            set: toRound(runnersUp),
           } as const,
         ]
       : []),
     ...(leader?.terms
-      ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toReview(leader.terms) } as const]
+      ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toRound(leader.terms) } as const]
       : []),
     ...(leader ? [] : toRunOff),
     ...(elected.some(({ accepts }) => accepts === false) ? refill : []),

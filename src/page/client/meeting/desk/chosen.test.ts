@@ -48,8 +48,18 @@ test('choices that are not started stay, and only secrecy and bars pass to an am
 
 test('the choices for a run-off or a side question are not the item’s', () => {
   const office = item(1, { kind: 'election', voted: true })
-  assert.deepEqual(choosing(stateOf([office]), { barred: [7] }, {}, { repeats: 7 }).unstarted, {})
+  assert.equal(choosing(stateOf([office]), { barred: [7] }, {}, { repeats: 7 }).unstarted[1], undefined)
   assert.deepEqual(choosing(stateOf([motion()]), { barred: [7] }, {}, { purpose: 'side' }).unstarted, {})
+})
+
+test('a run-off keeps its secrecy and its bars until it has a result', () => {
+  const office = item(1, { kind: 'election', voted: true })
+  const before = stateOf([office], { result: { id: 7 } })
+  const state = choosing(before, { mode: 'secret', barred: [3] }, {}, { repeats: 7 })
+  const runOff = { ...termsToPut(office, before), mode: 'named', repeats: 7 }
+  const { mode, barred } = withUnstarted(state, runOff)
+  assert.deepEqual([mode, barred], ['secret', [3]])
+  assert.deepEqual(withUnstarted({ ...state, result: { id: 8 } }, runOff), runOff)
 })
 
 test('an election that needed more than half still does when an edit gives it a second seat', () => {

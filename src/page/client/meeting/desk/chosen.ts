@@ -78,9 +78,21 @@ function itemsPut({ agenda }: State, { purpose, item, items, repeats, election }
   )
 }
 
-/** A repeat begins as its vote was put, with what the chair has chosen since. */
-export const withUnstarted = (state: State, repeat: Draft): Draft =>
-  itemsPut(state, repeat).reduce((terms, item) => withChosen(state, terms, unstartedOn(state, item)), repeat)
+/** Where a later round keeps its secrecy and bars: by the result that it follows. Null for any other question. */
+function roundOf(state: State, terms: Draft): `after ${number}` | null {
+  const isRound = terms.purpose !== 'side' && Boolean(terms.item) && itemsPut(state, terms).length === 0
+  return isRound ? `after ${state.result?.id ?? 0}` : null
+}
+
+/** A repeat or a later round begins as its vote was put, with what the chair has chosen since. */
+export function withUnstarted(state: State, asPut: Draft): Draft {
+  const round = roundOf(state, asPut)
+  if (round) return withChosen(state, asPut, state.unstarted?.[round]?.chosen ?? {})
+  return itemsPut(state, asPut).reduce(
+    (terms, item) => withChosen(state, terms, unstartedOn(state, item)),
+    asPut,
+  )
+}
 
 const chosenInReview = ({ terms, majority }: Review): Chosen =>
   chosenIn({ ...terms, ...(majority && { majority, isMajorityChosen: true }) })
@@ -90,6 +102,8 @@ export function unstartedAfter(state: State, before: Review, after: Review): Uns
   const [was, is] = [chosenInReview(before), chosenInReview(after)]
   const unstarted = { ...state.unstarted }
   if (before.terms.item !== after.terms.item) return unstarted
+  const round = roundOf(state, after.terms)
+  if (round) unstarted[round] = { chosen: onlyTerms(is, isSecrecyOrBar), base: {}, words: '' }
   for (const item of itemsPut(state, after.terms)) {
     const given = givenByServer(state, item)
     const fits = (name: TermName): boolean =>

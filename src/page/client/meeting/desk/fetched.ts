@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
 import type { NextTerms } from '../../../../meeting/voting/chosen-terms.ts'
 import { pagePath } from '../../live/addresses.ts'
+import { withKey } from '../../live/hooks.ts'
 import type { Result } from '../../live/protocol.ts'
 import { read } from '../../kit/request.ts'
 
@@ -25,7 +26,7 @@ export function useFetchedVersion<Name extends keyof Answers>(
     if (version === null) return
     let isWanted = true
     const load = async (): Promise<void> => {
-      const found = await read(`${pagePath}/${name}`)
+      const found = await read(withKey(`${pagePath}/${name}`))
         .then((answer) => (answer.ok ? (answer.json() as Promise<Answers[Name]>) : null))
         .catch(() => null)
       if (!isWanted) return

@@ -96,7 +96,7 @@ export function CheckCode({ state, code, seal }: CodeProps): JSX.Element {
 
 async function check(state: State, seal: Seal): Promise<Computed> {
   const { meeting, log } = state
-  const answer = await read(`${pagePath}/minutes.lines.json`)
+  const answer = await read(hooks.withKey(`${pagePath}/minutes.lines.json`))
   if (!answer.ok || !meeting) return { type: 'unknown' }
   const { computeDigest } = await loadPart<typeof part>('digest', hooks)
   return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {

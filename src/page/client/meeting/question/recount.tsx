@@ -111,7 +111,11 @@ async function countAgain(
       isChair(state) ||
       hasOffice(state.offices, member, 'chair') ||
       hasOffice(state.offices, member, 'teller'),
-    addresses: { list: listAddress(poll), root: rootAddress(poll), urn: urnAddress(poll) },
+    addresses: {
+      list: hooks.withKey(listAddress(poll)),
+      root: hooks.withKey(rootAddress(poll)),
+      urn: urnAddress(poll),
+    },
   })
   if (all)
     count.countAll = () => {

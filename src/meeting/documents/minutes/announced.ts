@@ -48,7 +48,7 @@ export function announcementMarks(facts: Marked, vote: Vote, t: MinutesTexts, re
     if (mark.under === undefined) return [t('late.item')]
     return [mark.within === 'item' ? t('late.under', { label: mark.under ?? '' }) : t('late.words')]
   }
-  if (vote.poll.decision?.purpose === 'side') return []
+  if (vote.poll.decision?.purpose === 'side' && !vote.isUnannounced) return []
   const needsNoMark = reader && isOtherBusiness(vote) && isToldByHeading(facts, vote.item, reader)
   if ((vote.isUnannounced && !needsNoMark) || vote.item?.label === '') return [t('late.words')]
   if (vote.poll.decision?.items)

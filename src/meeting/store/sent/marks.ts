@@ -32,7 +32,9 @@ const isValid = ({ decision, annulled }: MinutesPoll): boolean => Boolean(decisi
 /** A question on a late item is not: that item is marked itself. */
 function isBeyondAgenda({ items, onWhole, told }: Meeting, poll: MinutesPoll): boolean {
   const { item: id, question, decision } = poll
-  if (!decision || decision.items || decision.purpose === 'side' || told.includes(poll)) return false
+  if (!decision || decision.items || told.includes(poll)) return false
+  // A side question is about the proceedings, unless it resolves words on an item that announces none.
+  if (decision.purpose === 'side' && (id === null || !decision.text)) return false
   const put = { question, ...wordsIn(decision) }
   const announced = items.filter((one) => one.label !== '' && !isLate(one))
   if (id === null)

@@ -49,6 +49,17 @@ async function finish() {
 const rowing = [report('Rowing'), ...subItems(motion('Budget', 'Rowing gets 500.')), report('Sailing')]
 const forSailing = motion('Budget', 'Sailing gets 90,000.')
 
+test('words that a side question resolves under "Any other business" were not announced', async () => {
+  await meeting.call([report('Any other business')])
+  await open()
+  await meeting.hands('Any other business', [4, 2, 0], { question: 'Sell?', text: 'We sell the clubhouse.' })
+  await meeting.hands('Any other business', [4, 2, 0], { question: 'A break?' })
+  const { text, extract } = await meeting.finish()
+  // The full minutes have it in their list of decisions, and at the vote.
+  const marks = [text, await extract('Any other business')].map((one) => occurrences(one, 'Not announced'))
+  assert.deepEqual(marks, [2, 1])
+})
+
 test('a late motion has its note, and another of the same title has none', async () => {
   await meeting.call(rowing)
   await print()

@@ -31,6 +31,15 @@ export async function isOnlyServer(sql: ISql): Promise<boolean> {
   return alone.count > 0
 }
 
+/** Whether any server serves from this database. */
+export async function isServed(sql: ISql): Promise<boolean> {
+  const held = await sql`
+    select from pg_locks
+    where locktype = 'advisory' and objsubid = 2 and database = (select oid from pg_database where datname = current_database())
+      and classid = ${lockSpace} and objid = ${locks.lease}`
+  return held.count > 0
+}
+
 export type LeaseEvents = {
   /**
    * Called when the lease is acquired; writes must carry `epoch`. If it rejects, it must leave nothing

@@ -7,6 +7,7 @@ import { serverListeners, statusExposure } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { describeDatabase } from '../db/conninfo.ts'
+import { isServed } from '../db/lease.ts'
 import { codeOf, openPool, type PoolOptions } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
 import { SetupError } from '../db/schema.ts'
@@ -31,7 +32,7 @@ import {
   withoutAbsent,
 } from './setup.ts'
 import { describeCopy } from './restored.ts'
-import { migrateDoors } from './upgrade.ts'
+import { isBehind, migrateDoors } from './upgrade.ts'
 
 /** Longer than the limits of a statement and of a connection, whose errors say more. */
 const probeTimeoutMs = 30_000
@@ -108,6 +109,15 @@ export async function runCheck(
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
+  // The older server would fail on the migrated tables.
+  if (
+    config.database &&
+    (await withDatabase(config, async (sql) => (await isServed(sql)) && (await isBehind(sql))))
+  )
+    return {
+      text: 'the settings can be read; the rest is not checked while an older version serves from this database',
+      ok: true,
+    }
   const { advice, exposures, copyWarning, hidesStatus, outside } = config.database
     ? await withDatabase(config, async (sql) => ({
         ...(await checkDatabase(sql, config, log)),

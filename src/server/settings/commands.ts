@@ -101,7 +101,7 @@ export const commands: readonly Command[] = [
     args: '',
     help: 'check configuration and database, then exit',
     manual:
-      'Does the same as migrate, then checks the configuration, the socket folders, the database and its privileges, and writes to each table in a transaction that is rolled back. If anything is missing, it prints the statements to run.',
+      'Does the same as migrate, then checks the configuration, the socket folders, the database and its privileges, and writes to each table in a transaction that is rolled back. If anything is missing, it prints the statements to run. While an older version serves from the database, it only reads the settings.',
   },
   {
     name: 'health',

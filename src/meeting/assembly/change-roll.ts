@@ -9,7 +9,7 @@ import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { questionOf } from '../model/poll.ts'
 import { refuse } from '../model/rejections.ts'
-import type { Attendee, Meeting } from '../model/view.ts'
+import { type Attendee, mayHaveAdjourned, type Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import { heldVotes } from '../voting/lines.ts'
 import { newcomersTo } from '../voting/names.ts'
@@ -85,6 +85,7 @@ function substitute(
   if (delegate.struck) return refuse('delegateHasNoVote', { name: delegate.name })
   if (roll.get(member)?.struck === false) return refuse('substituteHasVote', { name })
   const { isPresent, proxies, answered } = stakesOfDelegate(meeting, assembly, replaces)
+  if (isPresent && mayHaveAdjourned(meeting)) return refuse('longSilence')
   if (!confirmed && (isPresent || proxies.length + answered.length > 0))
     return refuse('substitutionAffects', {
       present: isPresent ? delegate.name : 'none',

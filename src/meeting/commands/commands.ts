@@ -23,7 +23,7 @@ import { endingAtDeadline, papersMinutes, papersOut, voteElsewhere } from '../pa
 import { disconnects, kickedForGood } from '../model/disconnects.ts'
 import type { PartCommand } from '../model/parts.ts'
 import { type Poll, type PollDraft, type PollEnding, questionOf } from '../model/poll.ts'
-import { type Attendee, isAdjourned, isInAssembly, type Meeting } from '../model/view.ts'
+import { type Attendee, isAdjourned, mayHaveAdjourned, isInAssembly, type Meeting } from '../model/view.ts'
 import { meetingClosed, notPermitted, refuse } from '../model/rejections.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
@@ -37,7 +37,6 @@ import { outcomeOf } from '../voting/poll.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
-import { isInDoubt } from '../parts/sittings/silence.ts'
 import { withVisitorsForgotten } from '../voting/sleepers.ts'
 import { setDeadline } from '../voting/deadline.ts'
 import { unsureQuorumRefusal } from '../assembly/unsure-quorum.ts'
@@ -259,7 +258,7 @@ function openPoll(
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (poll) return refuse('pollUnderWay')
   if (isTieOpen(meeting)) return tieFirst
-  if (draft.assembly && isInAssembly(meeting) && isInDoubt(meeting)) return refuse('longSilence')
+  if (draft.assembly && mayHaveAdjourned(meeting)) return refuse('longSilence')
   if (isTypedUp(meeting) && !draft.assembly?.manner) return refuse('notDatedBack')
   const endedAt = endedPolls.get(draft.question)
   // No vote can be on its way to a declaration, or to hands that are entered again.

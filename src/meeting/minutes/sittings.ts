@@ -1,4 +1,4 @@
-import type { Adjournment, MinutesFacts, MinutesPoll } from './facts.ts'
+import type { Adjournment, MinutesFacts, MinutesPoll, Stay } from './facts.ts'
 import { atPlace, heldOf } from './restated/held.ts'
 
 export const isPutAfter = ({ afterPoll = 0 }: Pick<Adjournment, 'afterPoll'>, poll: MinutesPoll): boolean =>
@@ -17,4 +17,18 @@ export function sittingDay(facts: MinutesFacts, poll: MinutesPoll): string | nul
   return facts.adjournments?.some((one) => dayAfter(one) !== first)
     ? dayAfter(breakBefore(facts, poll))
     : null
+}
+
+function endedBy(stay: Stay, { at, resumed = at }: Adjournment): Stay[] {
+  const went = stay.went === null ? Infinity : Date.parse(stay.went)
+  if (went <= Date.parse(at) || went > Date.parse(resumed)) return [stay]
+  return Date.parse(stay.came) <= Date.parse(at) ? [{ ...stay, went: at }] : []
+}
+
+/** Somebody's stays, for printing. One that did not outlast a break that was stated afterwards ends at the stated time. */
+export function staysAsStated({ adjournments = [] }: MinutesFacts, stays: Stay[]): Stay[] {
+  const stated = adjournments
+    .filter(({ statedBy }) => statedBy !== undefined)
+    .reduce((left, one) => left.flatMap((stay) => endedBy(stay, one)), stays)
+  return stated.length > 0 ? stated : stays
 }

@@ -147,3 +147,7 @@ export const isAdjourned = ({ assembly }: Pick<Meeting, 'assembly'>): boolean =>
 
 /** How long idempotency keys are kept. */
 export const rememberedMs = 3_600_000
+
+/** Whether six hours have passed without business, and no chair has said yet what happened. */
+export const mayHaveAdjourned = ({ assembly }: Pick<Meeting, 'assembly'>): boolean =>
+  (assembly?.parts.sittings.silentSince ?? null) !== null

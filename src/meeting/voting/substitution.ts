@@ -2,7 +2,7 @@ import type { Mandate } from '../assembly/data.ts'
 import type { Assembly } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
-import { peopleIn, standingOf } from './census.ts'
+import { hasArrived, peopleIn, standingOf } from './census.ts'
 import { storedMandates } from './mandate.ts'
 import { isSleeper } from './right.ts'
 
@@ -23,8 +23,10 @@ export function stakesOfDelegate(meeting: Meeting, assembly: Assembly, delegate:
       ({ item, isLapsed, votes }) =>
         item === id && !isLapsed && votes.some(([member]) => member === delegate),
     )
+  // A vote waits for somebody who has not come back since an adjournment, but they are not present.
+  const isAsleep = isSleeper(meeting, delegate) && hasArrived(meeting.departed.get(delegate))
   return {
-    isPresent: standingOf(peopleIn(meeting), delegate) === 'present' || isSleeper(meeting, delegate),
+    isPresent: standingOf(peopleIn(meeting), delegate) === 'present' || isAsleep,
     proxies: storedMandates(assembly).filter(ends),
     answered: parts.agenda.filter(({ id, decidedBy }) => decidedBy === undefined && hasAnswered(id)),
   }

@@ -161,6 +161,11 @@ test('a chair who forgot to adjourn says so afterwards, and this morning’s arr
     await congress.read('.txt?form=short'),
     /Roof.*Ada stated afterwards that the meeting had been adjourned on .*Boat/,
   )
+  const [short, full] = [await congress.read('.txt?form=short'), await congress.read('.txt')]
+  const [, day, time] = /had been adjourned on (.*?) at ([\d:]+)/.exec(short)
+  const ended = `until ${day}, ${time}`
+  assert.ok(short.includes(`Cy (${ended})`), short)
+  for (const name of ['Cy', 'Di']) assert.match(full, new RegExp(`${name}\\W+yes\\W+${ended}`))
 })
 
 test('if everybody stayed, the chair is not asked again after a restart', async () => {

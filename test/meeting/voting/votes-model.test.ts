@@ -364,10 +364,8 @@ class Assembly {
     for (const one of sleepers) if (this.#lost.has(one) && this.#random.chance(0.5)) await this.#come(one)
     if (isAdjourned) await this.#chair({ type: 'resume' })
     else {
-      const answer = await ask(this.#page(0), { type: 'wasadjourned', yes: kind !== 'all stayed' })
-      const isInDoubt = this.#inHall.size > 0 || this.#attendance().counted < needed
-      assert.equal(answer, isInDoubt ? 'done' : 'Nothing is in doubt')
-      if (!isInDoubt || kind === 'all stayed') return
+      await this.#chair({ type: 'wasadjourned', yes: kind !== 'all stayed' })
+      if (kind === 'all stayed') return
     }
     // Opening a page during a break is no arrival.
     for (const one of this.#here.keys())

@@ -1,6 +1,7 @@
 import { sortedByLastName } from '../../model/last-name.ts'
 import type { Attendee, MinutesFacts, Stay } from '../../minutes/facts.ts'
 import { presentIn, undoneCheckIns } from '../../minutes/presence.ts'
+import { staysAsStated } from '../../minutes/sittings.ts'
 import { advanceVoters } from './advance.ts'
 import { type Block, table, written } from './block.ts'
 import { isGuestIn, visitorsIn } from './guests.ts'
@@ -30,7 +31,8 @@ const titled = (title: string, blocks: Block[]): Block[] =>
 const doorMs = 5 * 60_000
 
 /** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
-function staysText({ stays }: Attendee, facts: MinutesFacts, { t, times, venue }: Wording): string {
+function staysText(attendee: Attendee, facts: MinutesFacts, { t, times, venue }: Wording): string {
+  const stays = staysAsStated(facts, attendee.stays)
   const { opened, polls } = facts
   const coversAllVotes = ({ came, went }: Stay): boolean =>
     went === null && polls.every(({ ended }) => ended === null || Date.parse(came) <= Date.parse(ended))

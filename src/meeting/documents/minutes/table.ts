@@ -2,6 +2,7 @@ import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
+import { staysAsStated } from '../../minutes/sittings.ts'
 import { seatHolders } from '../../voting/seats.ts'
 import { printedFacts } from '../../minutes/printed.ts'
 import { declaredReason } from '../../voting/declaration.ts'
@@ -17,7 +18,7 @@ export const attendanceTable = (facts: MinutesFacts): string =>
   [
     byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),
     ...presentIn(facts).flatMap(({ id, name, isEntitled, stays }) =>
-      stays.map(({ came, went, via }) =>
+      staysAsStated(facts, stays).map(({ came, went, via }) =>
         row(id, name, isEntitled ? 'yes' : 'no', plainTime(came), went ? plainTime(went) : '', via ?? ''),
       ),
     ),

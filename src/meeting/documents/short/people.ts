@@ -2,6 +2,7 @@
 
 import type { Attendee, GivenMandate, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
+import { staysAsStated } from '../../minutes/sittings.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
 import { isApologies } from '../../voting/item-kinds.ts'
 import type { Block, Fact } from '../minutes/block.ts'
@@ -21,7 +22,9 @@ const membersIn = (facts: MinutesFacts): Attendee[] =>
 export const hasCrowd = (facts: MinutesFacts): boolean => membersIn(facts).length > maxNamed
 
 /** When somebody came or went, if they missed a vote by that. */
-function absences({ stays }: Attendee, { facts: { polls }, t, times }: ShortWording): string[] {
+function absences(attendee: Attendee, { facts, t, times }: ShortWording): string[] {
+  const { polls } = facts
+  const stays = staysAsStated(facts, attendee.stays)
   const came = stays[0]?.came
   const went = stays.some((stay) => stay.went === null)
     ? undefined

@@ -20,8 +20,9 @@ export const hallStore: PartStore<'hall'> = {
       return
     }
     if ('gone' in write) {
+      // The time of the transaction is also that of a break which it begins or ends.
       const { count } = await tx`
-        update plenum.check_in set went = clock_timestamp()
+        update plenum.check_in set went = greatest(came, now())
         where meeting_id = ${meeting} and member_id = any(${write.gone}::bigint[]) and went is null`
       await tx`select plenum.require_rows('plenum.check_in', ${count}, ${write.gone.length})`
       return

@@ -1,5 +1,5 @@
-// A chair may forget to adjourn. After six hours without business, older check-ins and a lasting quorum carry no decision
-// until a chair has said whether the meeting was adjourned.
+// A chair may forget to adjourn. After six hours without business, nothing is decided until a chair has said whether the
+// meeting was adjourned.
 
 import * as v from 'valibot'
 import type { Rejection } from '../../../hub/rejection.ts'
@@ -14,7 +14,6 @@ import type { MemberId } from '../../model/member.ts'
 import type { Due, WallAt } from '../../model/part.ts'
 import { invalid, missing, refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
-import { isQuorate } from '../../voting/needed.ts'
 import { stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { checkOut } from '../hall/door.ts'
@@ -53,18 +52,9 @@ export function watchSilence(meeting: InAssembly, whole: Fact, now: Millis): voi
   }
 }
 
-/** Whether something from before six silent hours would carry a decision: a check-in, or a quorum that those present do not make. */
-export function isInDoubt({ assembly: { parts, census } }: InAssembly): boolean {
-  const { silentSince, doubted } = parts.sittings
-  return silentSince !== null && (doubted.length > 0 || (census?.quorate === true && !isQuorate(census)))
-}
-
-/** A silence is over without a question once the meeting goes on, and nothing is in doubt. */
 export function silenceDue(meeting: InAssembly): Due | null {
-  const { activeAt, silentSince } = meeting.assembly.parts.sittings
+  const { activeAt } = meeting.assembly.parts.sittings
   if (activeAt === null || isTypedUp(meeting)) return null
-  if (silentSince !== null && !isInDoubt(meeting))
-    return { at: -Infinity, change: () => stored({ type: 'stayed' }) }
   return { at: activeAt + longBreakMs, change: () => stored({ type: 'fellSilent' }) }
 }
 
@@ -76,7 +66,7 @@ export function answerSilence(
   now: Millis,
 ): Change | Rejection {
   const { doubted, arrived, silentSince } = meeting.assembly.parts.sittings
-  if (silentSince === null || !isInDoubt(meeting)) return refuse('noSilence')
+  if (silentSince === null) return refuse('noSilence')
   if (!yes) return stored({ type: 'stayed' }, systemLine('statedStayed', { by: by.name }))
   if (meeting.poll) return refuse('pollUnderWay')
   const adjournedAt = silentSince + minutes * 60_000
@@ -98,6 +88,6 @@ export function answerSilence(
 
 export function silenceEvent(meeting: InAssembly, wallAt: WallAt): PartEvent {
   const { doubted, silentSince } = meeting.assembly.parts.sittings
-  if (silentSince === null || !isInDoubt(meeting)) return { type: 'silence', data: null }
+  if (silentSince === null) return { type: 'silence', data: null }
   return { type: 'silence', data: { since: Math.round(wallAt(silentSince)), checkedIn: doubted.length } }
 }

@@ -99,7 +99,7 @@ class AdjourningAssembly extends SeededAssembly {
     const mayBreak = !this.poll && !this.isAdjourned && !meeting.view.result?.outcome?.tied
     const asked = [...this.notBack].filter((one) => this.here.has(one))
     if (mayBreak && random.chance(0.15)) this.#takeBreak()
-    else if (mayBreak && this.ways.size > 0 && random.chance(0.1)) this.#forgetToAdjourn()
+    else if (mayBreak && random.chance(0.1)) this.#forgetToAdjourn()
     else if (asked.length > 0 && !this.isAdjourned && !isCounted && random.chance(0.4)) {
       const one = random.pick(asked)
       assert.equal(meeting.ask(one, { type: 'back' }), 'done')

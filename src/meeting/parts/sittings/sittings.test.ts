@@ -141,7 +141,7 @@ const yes = (more?) => ({ type: 'wasadjourned', yes: true, ...more })
 const no = { type: 'wasadjourned', yes: false }
 
 testMeetings(
-  'after six silent hours, nothing from before carries a decision until the chair has said what happened',
+  'after six silent hours, nothing is decided until the chair has said what happened',
   [lasting, motion('row'), opens(3), inHall(4, 5), open],
   [
     [hours(5.99), put(), 'done'],
@@ -153,7 +153,8 @@ testMeetings(
     [hours(6), put({ declared: { result: 'carried' } }), 'longSilence'],
     [hours(6), goTo(1), restart, put(), 'longSilence'],
     [hours(9), inHall(4), checkIn(5, null), { silence: { since: 0, checkedIn: 0 } }],
-    [hours(9), inHall(4, 5), put(), { isRunning: true, silence: null }],
+    [hours(9), inHall(4, 5), put(), 'longSilence'],
+    [hours(9), inHall(4, 5, 6), yes(), put(), { isRunning: true, present: [1, 2, 4, 5, 6] }],
     [yes(), 'noSilence'],
     [hours(9), yes({ minutes: 541 }), 'invalid'],
     [hours(9), no, put(), { present: [1, 2, 3, 4, 5], silence: null, atDoor: [4, 5] }],
@@ -176,7 +177,7 @@ testMeetings(
 const leaves = (member) => (meeting) => meeting.go(member, 'left')
 
 testMeetings(
-  'without check-ins, the chair is asked only while a decision would rest on the earlier quorum',
+  'without check-ins, the chair is asked whether or not those present make a quorum',
   [lasting, motion('row'), come(4), come(5), open],
   [
     [leaves(5), hours(5.99), put(), 'done'],
@@ -186,22 +187,43 @@ testMeetings(
     [hours(9), leaves(5), hours(1), { silence: { since: 0, checkedIn: 0 } }],
     [leaves(5), hours(9), no, put(), 'done'],
     [leaves(5), hours(9), yes(), put(), 'noQuorum'],
-    [hours(9), no, 'noSilence'],
-    [hours(9), put(), 'done'],
-    [leaves(5), hours(9), come(5), hours(0.1), { silence: null }],
-    [leaves(5), hours(9), come(5), goTo(1), leaves(5), put(), 'done'],
-    [leaves(5), night, hours(9), put(), 'noQuorum'],
+    [hours(9), put(), 'longSilence'],
+    [leaves(5), hours(9), come(5), goTo(1), hours(0.1), put(), 'longSilence'],
+    [leaves(5), night, hours(9), no, put(), 'noQuorum'],
   ],
   observe,
 )
 
 testMeetings(
-  'without check-ins or a lasting quorum, nothing is asked',
-  [open, hours(9)],
+  'pages that were left open overnight count only once their members are back',
+  [opens(1), opens(2), opens(3), open, hours(9)],
   [
-    [put(), 'done'],
-    [inHall(4), put(), 'done'],
-    [inHall(4), hours(9), put(), 'longSilence'],
+    [put(), 'longSilence'],
+    [{ type: 'newpoll', question: 'Tea?', answers: ['Yes', 'No'], minutes: 1 }, 'done'],
+    [no, put(), { isRunning: true, present: [1, 2, 3] }],
+    [opens(2), yes(), { present: [1, 2], named: [3], toEve: { isAdjourned: false, isAsked: true } }],
+    [yes(), back(3), { present: [1, 3] }],
+  ],
+  observe,
+)
+
+const seatForEve = { type: 'roll', user: 6, entitled: true, replaces: 3 }
+const strike = (user) => ({ type: 'roll', user, entitled: false, reason: 'A substitute' })
+
+testMeetings(
+  'a delegate who has not come back is not present for a substitution',
+  [opens(3), open, strike(6)],
+  [
+    [seatForEve, 'substitutionAffects'],
+    [sleeps(3), hours(1), seatForEve, 'substitutionAffects'],
+    [adjourn, seatForEve, 'done'],
+    [sleeps(3), hours(1), adjourn, seatForEve, 'done'],
+    [adjourn, sleeps(3), hours(9), restart, seatForEve, 'done'],
+    [aBreak, seatForEve, 'done'],
+    [aBreak, back(3), seatForEve, 'substitutionAffects'],
+    [adjourn, inHall(3), seatForEve, 'substitutionAffects'],
+    [hours(9), { ...seatForEve, confirmed: true }, 'longSilence'],
+    [hours(9), yes(), seatForEve, 'done'],
   ],
   observe,
 )

@@ -96,10 +96,7 @@ function tellSitting(meeting: InAssembly, whole: Fact): PartTelling[] {
 function changesSilence({ assembly }: InAssembly, whole: Fact): boolean {
   if (whole.type === 'part' && whole.part === 'sittings')
     return ['fellSilent', 'stayed', 'adjourned'].includes(whole.fact.type)
-  const concernsDesk =
-    whole.type === 'attendeesChanged' ||
-    (whole.type === 'assembly' && whole.fact.type === 'counted') ||
-    (whole.type === 'part' && whole.part === 'hall')
+  const concernsDesk = whole.type === 'attendeesChanged' || (whole.type === 'part' && whole.part === 'hall')
   return concernsDesk && assembly.parts.sittings.silentSince !== null
 }
 

@@ -8,10 +8,13 @@ import { openAssociation } from '../../support/association.ts'
 import { launchChromium, noChromium } from '../../support/browser.ts'
 import { confirm } from '../../support/desk-page.ts'
 import { meetingAt, openSignedIn } from '../../support/drafts.ts'
+import { makeElection } from '../../support/election.ts'
 import { assertInSight, button } from '../../support/in-sight.ts'
+import { election } from '../../support/long-vote.ts'
 import { give } from '../../support/officers.ts'
 import { field, tick, write } from '../../support/organise-vote.ts'
 import { changeMember } from '../../support/organisers.ts'
+import { enterPost, totals } from '../../support/postal.ts'
 import { lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
 import { pressEach } from '../../support/secretary-pages.ts'
 import { until } from '../../support/until.ts'
@@ -55,6 +58,39 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     await page.getByText('Nils Moss is saved').waitFor()
     const { entitled, isVoteless, joined, town } = await club.ok('GET', `/members/${nils}`)
     assert.deepEqual([entitled, isVoteless, joined, town], [false, false, '2019-05-05', 'Leeds'])
+  })
+
+  test('a field that is put back after a failed save is saved too', async (t) => {
+    const page = await open(t, 'members')
+    await scrollAndPress(button(page, /Ada/))
+    await scrollAndPress(radio(page, 'Member without a vote'))
+    await changeMember(club, ada, { entitled: false })
+    await pressEach(page, 'Save')
+    await confirm(page, 'Back to my form')
+    await scrollAndPress(radio(page, 'May vote'))
+    await pressEach(page, 'Save')
+    assert.equal((await theirVersion(page))[0][0], 'Status')
+    await confirm(page, 'Replace it')
+    await page.getByText('Ada is saved').waitFor()
+    assert.equal((await club.ok('GET', `/members/${ada}`)).entitled, true)
+  })
+
+  test('a postal count that a colleague has entered meanwhile is shown before it is replaced', async (t) => {
+    const questions = [election('Chair', ['Pia', 'Quin'])]
+    const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+    await vote.timeUp()
+    await vote.reaches('collecting')
+    await vote.desk('slips', { add: [rosa, uma] })
+    const page = await open(t, `vote/${vote.id}/post`)
+    await write(page.getByLabel('Quin'), '2')
+    await enterPost(vote, [], totals([2, 0]))
+    // The page has read that entry.
+    await page.locator('.box-ahead').waitFor()
+    await scrollAndPress(button(page, 'Enter the count'))
+    assert.deepEqual(await theirVersion(page), [['Chair', 'Pia: 2\nQuin: 0\nEntered: 2 of 2.']])
+    await lookAt(page, 'conflict-postal')
+    await confirm(page, 'Replace it')
+    await until('the count is replaced', async () => (await vote.desk()).post.entry.version === 2)
   })
 
   test('“Members” leads from a member’s form to the list', async (t) => {

@@ -8,7 +8,7 @@ import { AddressField, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
-import { saveChanges, useFields } from './save-changes.ts'
+import { fieldsToSend, saveChanges, useFields } from './save-changes.ts'
 
 const known = (language: string): Language => languages.find((one) => one === language) ?? 'en'
 
@@ -33,7 +33,7 @@ export function AssociationForm(
   const hasPostalField = association.role !== 'groupOrganiser' && !isFirstStep
   const save = async (): Promise<void> => {
     const own = email !== seen.email && { email: email || null }
-    if (postalAddress !== seen.postalAddress)
+    if ('postalAddress' in fieldsToSend({ seen, values: { postalAddress } }))
       await saveChanges({
         seen,
         values: { postalAddress },

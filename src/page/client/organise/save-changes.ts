@@ -38,20 +38,52 @@ type Saving<Fields, Answer> = Readonly<{
   send: (save: Partial<Fields> & { base: BaseStamps }) => Promise<Answer>
 }>
 
-/** Sends what was changed. If somebody else has changed the same, it shows their version and asks. Throws `Refused`. */
-export async function saveChanges<Fields extends FormFields, Answer>(
+/** The fields of saves that have failed. Such a field may not be stored as it was seen, so putting it back is a change too. */
+const doubted = new Set<string>()
+addEventListener('hashchange', () => doubted.clear())
+
+const doubtedIn = (fields: FormFields): FormFields =>
+  Object.fromEntries(Object.entries(fields).filter(([field]) => doubted.has(field)))
+
+export const fieldsToSend = <Fields extends FormFields>({
+  seen,
+  values,
+  together,
+}: Pick<Saving<Fields, unknown>, 'seen' | 'values' | 'together'>): Partial<Fields> => ({
+  ...doubtedIn(values),
+  ...changedFields(seen, values, together),
+})
+
+async function sendOrAsk<Fields extends FormFields, Answer>(
   saving: Saving<Fields, Answer>,
-  replaced: FormFields = {},
+  replaced: FormFields,
 ): Promise<Answer> {
-  const { seen, values, together, describe, send } = saving
+  const { seen, values, describe, send } = saving
   try {
-    return await send(saveOf(changedFields(seen, values, together), seen, replaced))
+    return await send(saveOf(fieldsToSend(saving), seen, replaced))
   } catch (error) {
     if (!(error instanceof Refused && error.stored)) throw error
     const theirs = { ...replaced, ...error.stored }
     const described = describe({ ...values, ...seen, ...theirs })
     if (await mayReplace(Object.keys(error.stored).map((field: keyof Fields) => described[field])))
-      return await saveChanges(saving, theirs)
+      return await sendOrAsk(saving, theirs)
     throw new Refused('worded', {}, conflictText('unsaved'))
+  }
+}
+
+/** Sends what was changed. If somebody else has changed the same, it shows their version and asks. Throws `Refused`. */
+export async function saveChanges<Fields extends FormFields, Answer>(
+  saving: Saving<Fields, Answer>,
+): Promise<Answer> {
+  const sent = Object.keys(fieldsToSend(saving))
+  try {
+    // A doubted list goes whole, since what it adds or removes is not known.
+    const answer = await sendOrAsk(saving, doubtedIn(saving.seen))
+    for (const field of sent) doubted.delete(field)
+    return answer
+  } catch (error) {
+    const isUnsure = error instanceof Refused && ['worded', 'unreachable', 'failed'].includes(error.code)
+    if (isUnsure) for (const field of sent) doubted.add(field)
+    throw error
   }
 }

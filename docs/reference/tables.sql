@@ -818,6 +818,13 @@ CREATE TABLE plenum.stay (
   PRIMARY KEY (meeting_id, member_id, came)
 );
 
+CREATE TABLE plenum.taken_back (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  taken_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (meeting_id, member_id)
+);
+
 CREATE TABLE plenum.teller_key (
   poll_id integer NOT NULL,
   member_id bigint NOT NULL,

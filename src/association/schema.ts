@@ -405,11 +405,6 @@ export const associationSchema: DoorSchema = {
     175: `
   select plenum.watch_table('plenum.assembly', '{meeting_id}',
     '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board}')`,
-    // A meeting that is open at the upgrade keeps the board that it has then.
-    177: `
-  update plenum.assembly set opened_board = (
-    select array_agg(member_id) from plenum.group_member where group_id = (select id from plenum.member_group where is_board))
-  where opened_board is null and roll_fixed_at is not null and meeting_id not in (select meeting_id from plenum.minutes)`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -392,6 +392,19 @@ const migrations: Migrations = {
   -- The members who were on the board at the opening, or null if there were none.
   alter table plenum.assembly add opened_board integer[]`,
   176: pastSecretPeriods,
+  // A meeting that is open at the upgrade keeps the board that it has then.
+  177: `
+  update plenum.assembly set opened_board = (
+    select array_agg(member_id) from plenum.group_member where group_id = (select id from plenum.member_group where is_board))
+  where opened_board is null and roll_fixed_at is not null and meeting_id not in (select meeting_id from plenum.minutes)`,
+  178: `
+  -- When a member last took back their vote in advance.
+  create table plenum.taken_back (
+    meeting_id bigint not null,
+    member_id bigint not null,
+    taken_at timestamptz not null,
+    primary key (meeting_id, member_id)
+  )`,
 }
 
 const site: ForeignTables = {

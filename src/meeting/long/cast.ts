@@ -16,6 +16,7 @@ import { type Asked, isCurrent } from '../voting/asked.ts'
 import { allSettled } from '../store/changes.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
+import { requireNotTakenBack } from './advance/take-back.ts'
 import { watchReplacement } from './replaced-answers.ts'
 import { beginSecretPeriod } from './secret-period.ts'
 
@@ -127,6 +128,7 @@ export async function castAnswers(
   waitedMs: number,
 ): Promise<void> {
   requireOpen(vote, waitedMs)
+  await requireNotTakenBack(tx, vote, member, sent.seenAt)
   await storeAnswers(tx, vote, member, sent)
 }
 

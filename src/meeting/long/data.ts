@@ -303,7 +303,11 @@ export type VoteData = VoteHead & {
 }
 
 /** The body of `POST vote.answers`. All are stored or none. Questions that it leaves out stay as they are. */
-export type SentAnswers = { answers: SentAnswer[]; changedAt?: Instant | null | undefined }
+export type SentAnswers = {
+  answers: SentAnswer[]
+  changedAt?: Instant | null | undefined
+  seenAt?: Instant | undefined
+}
 
 type SentAnswer = {
   item: number

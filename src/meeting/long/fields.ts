@@ -59,6 +59,7 @@ const reason = v.pipe(text('reason', longLimits.reason), v.transform(foldText), 
 export const AnswersFields = v.object({
   answers: v.pipe(answers, v.minLength(1, invalid('answers'))),
   changedAt: v.nullish(instant('changedAt')),
+  seenAt: v.optional(instant('seenAt')),
 })
 
 export const TakeBackFields = v.object({ seenAt: v.optional(instant('seenAt')) })

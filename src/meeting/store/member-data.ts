@@ -31,6 +31,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.item_act': ['meeting_id', 'act', 'acted_at'],
   'plenum.roll_change': ['meeting_id', 'entitled', 'reason', 'changed_at'],
   'plenum.stay': ['meeting_id', 'via', 'came', 'went'],
+  'plenum.taken_back': ['meeting_id', 'taken_at'],
   'plenum.teller_key': ['poll_id'],
   'plenum.told_loss': ['meeting_id'],
   'plenum.vote': 'The file has those votes that finished minutes show.',

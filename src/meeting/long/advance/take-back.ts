@@ -28,7 +28,24 @@ export async function takeBackAnswers(
     returning ${instantOf(tx, tx`cast_at`)} "at", case when received_on is null then 'online' else 'paper' end way`
   if (taken.length === 0) return
   if (seenAt !== undefined && taken.some(({ at }) => isBefore(seenAt, at))) throw refused('overtaken')
+  await tx`
+    insert into plenum.taken_back values (${vote.meeting}, ${member}, ${vote.now}::text::timestamptz)
+    on conflict (meeting_id, member_id) do update set taken_at = excluded.taken_at`
   await watchReplacement(tx, vote, member, taken)
   await dropReceipts(tx, vote.meeting, member)
   await mailReceipt(tx, vote, member, [])
+}
+
+/** Refuses answers that were sent before the member took their vote back, and which a phone sends again once it can. */
+export async function requireNotTakenBack(
+  tx: ISql,
+  vote: Vote,
+  member: MemberId,
+  seenAt: string | undefined,
+): Promise<void> {
+  if (vote.kind !== 'advance' || seenAt === undefined) return
+  const [later] = await tx`
+    select from plenum.taken_back
+    where meeting_id = ${vote.meeting} and member_id = ${member} and taken_at > ${seenAt}::text::timestamptz`
+  if (later) throw refused('overtaken')
 }

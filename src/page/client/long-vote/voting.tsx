@@ -77,7 +77,7 @@ export function Voting(given: VoteProps): JSX.Element {
   }
   const sendAnswers = (): Promise<boolean> => {
     const sent = data.terms.names === 'totals' ? unsent.map((one) => ({ ...one, tag: randomId() })) : unsent
-    const body = replacing(sent, data)
+    const body = { ...replacing(sent, data), seenAt: data.now }
     return sending.send({ route: 'vote.answers', body, fateIn: (now) => fateOf(sent, data, now) })
   }
   const sendBallot = async (): Promise<boolean> => {

@@ -99,7 +99,10 @@ test('a vote in advance is taken back, unless it is newer than the request or th
   for (const _ of ['first', 'again'])
     assert.deepEqual((await vote.as(bo, 'takeback', { seenAt: now })).json.answers, [])
   assert.match(await mails(), /^bo@.*is taken back\. None of its answers will be counted.*$/)
+  const answer = (at: string) => vote.as(bo, 'answers', { answers: [{ item: 1, choice: 0 }], seenAt: at })
+  assert.equal((await answer(seenAt)).json.code, 'overtaken', 'a phone sends its vote again')
   assert.equal((await vote.desk()).turnout.voted, 1)
+  assert.equal((await answer((await vote.as(bo, 'json')).json.now)).json.answers.length, 1)
 
   const long = await makeLongVote(club, { chair: ada })
   await long.cast(bo, 0)

@@ -9,7 +9,7 @@ import { stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { floor } from '../floor/floor.ts'
 import { checkOut } from '../hall/door.ts'
-import { lapseBy } from './lapse.ts'
+import { lapseBy, longBreakMs } from './lapse.ts'
 import { awaitReturn, comeBack, onPages } from './return.ts'
 import type { SittingsTypes } from './types.ts'
 
@@ -25,7 +25,11 @@ export function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Chang
   return isRejection(ended) ? null : ended
 }
 
-/** Six silent hours that no chair has explained end a lasting quorum, however short the break is that follows. */
+/** Phones are locked in every break. Only after a long one have their members gone home. */
+const forgetSleepers = (meeting: InAssembly, since: Millis, now: Millis): Change | null =>
+  now - since < longBreakMs ? null : stopAwaiting(meeting, meeting.departed.keys())
+
+/** Six silent hours that no chair has explained count as a long break, however short the break is that follows. */
 export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (meeting.poll) return refuse('pollUnderWay')
@@ -34,13 +38,13 @@ export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change 
   return together(
     stored({ type: 'adjourned' }, systemLine('adjourned', { by: by.name })),
     silentSince === null ? null : lapseBy(meeting, silentSince, now),
+    silentSince === null ? null : forgetSleepers(meeting, silentSince, now),
     checkOut(meeting, meeting.assembly.parts.hall.keys()),
     awaitReturn(onPages(meeting)),
     endSpeech(meeting, by, now),
   )
 }
 
-/** No vote waits for a phone that was locked before the new sitting. */
 export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
   const { adjournedAt } = meeting.assembly.parts.sittings
   if (adjournedAt === null) return refuse('notAdjourned')
@@ -48,6 +52,6 @@ export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change |
     lapseBy(meeting, adjournedAt, now),
     comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
-    stopAwaiting(meeting, meeting.departed.keys()),
+    forgetSleepers(meeting, adjournedAt, now),
   )
 }

@@ -76,7 +76,6 @@ testMeetings(
     [open, inHall(4, 5), aBreak, { present: [1, 2, 3] }],
     [open, inHall(4, 5), adjourn, inHall(5), resume, { present: [1, 2, 3, 5], highest: 4 }],
     [open, aBreak, inHall(4, 5), checkIn(5, null), { highest: 5 }],
-    [open, sleeps(3), aBreak, put(), bothVote, { isRunning: false }],
     [open, proxy(4, 2), aBreak, { represented: [4] }],
     [revoking, open, proxy(4, 2), adjourn, come(4), { proxies: [4] }],
     [revoking, open, proxy(4, 2), adjourn, opens(4), resume, reconnects(4), { represented: [4] }],
@@ -120,8 +119,28 @@ testMeetings(
   observe,
 )
 
-const lasting = rules({ quorum: { at: 'opening', need: [1, 2], atLeast: true, represented: true } })
 const night = [adjourn, hours(6), resume]
+
+testMeetings(
+  'votes wait for a locked phone after a short break, but not after a long one',
+  [opens(1), opens(3), open],
+  [
+    [sleeps(3), aBreak, { present: [1, 2], named: [3] }],
+    [adjourn, sleeps(3), hours(5.99), resume, put(), bothVote, { isRunning: true }],
+    [adjourn, sleeps(3), restart, resume, put(), bothVote, { isRunning: true }],
+    [
+      [adjourn, sleeps(3), resume, put(), bothVote, reconnects(3), back(3), vote(3, 1)],
+      { result: like({ tally: [2, 1, 0] }) },
+    ],
+    [sleeps(3), { type: 'gone', gone: [3] }, aBreak, put(), bothVote, { isRunning: false }],
+    [adjourn, sleeps(3), hours(6), resume, put(), bothVote, { isRunning: false }],
+    [sleeps(3), night, aBreak, put(), bothVote, { isRunning: false }],
+    [sleeps(3), inHall(4), hours(9), aBreak, put(), bothVote, { isRunning: false }],
+  ],
+  observe,
+)
+
+const lasting = rules({ quorum: { at: 'opening', need: [1, 2], atLeast: true, represented: true } })
 
 testMeetings(
   'a lasting quorum outlasts a break of under six hours',

@@ -293,7 +293,7 @@ export const refusalCodes = {
   noSecretVotes: forPeople('The rules of this meeting have no secret votes', 'its rules lack `secretVotes`'),
   cannotCheckIn: forPeople(
     '{name} may not vote, and cannot be checked in',
-    '`checkin` of somebody who is struck off the roll, or banned',
+    '`checkin` of somebody who is banned, or struck off the roll without a substitute',
     { label: 'Cannot be checked in' },
   ),
   noBooth: forClients('No booth is set up', '`openbooth`, or `checkin` for the booth, before `setbooth`'),
@@ -596,6 +596,10 @@ export const refusalCodes = {
   notOvertaken: forPeople(
     'The words that this amendment changes are still in the motion',
     '`reword`, `fall`',
+  ),
+  beyondAmendment: forPeople(
+    'These words go beyond the sentences of this amendment: move another for the rest',
+    '`reword`',
   ),
   amendsNothing: forPeople('This amendment changes nothing in the text', '`amend`'),
   amendmentFirst: forPeople(

@@ -105,7 +105,7 @@ test('a competitor of a carried amendment is worded anew or falls, and an annulm
     /Replace “4500” by “3500”\.\s+As moved: Paragraph 3: Replace “1003” by “3500”\.\s+The chair worded it/,
   )
   for (const minutes of [short, full]) {
-    assert.match(minutes, /It fell without a vote/)
+    assert.match(minutes, /The chair let it fall without a vote/)
     assert.doesNotMatch(minutes, /Withdrawn|wording differs|Not announced/)
   }
 })

@@ -10,7 +10,7 @@ import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
-import { settleOvertaken } from './overtaken.ts'
+import { settleOvertaken, withOvertakenRestored } from './overtaken.ts'
 import { amendmentAfter, amendmentOf } from './amendment.ts'
 import { followUp } from './follow-up.ts'
 import { withTieEnded } from './tie-withdrawal.ts'
@@ -110,7 +110,8 @@ function patchItem(
     return patch.title === undefined
       ? noTitle
       : become(before, addItem(before, patch, null, isFixed, nextItemId(assembly)))
-  const after = changeItem(before, id, patch, { asked: itemAsked(before, poll, id), isFixed, keepsRivals })
+  const asked = itemAsked(before, poll, id)
+  const after = changeItem(before, id, patch, { asked, isFixed, keepsRivals })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
   if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
@@ -121,7 +122,8 @@ function patchItem(
     if (known.state !== item.state && item.state !== 'planned')
       lines.push(systemLine('itemLeft', { item: item.label, state: item.state }))
   }
-  return become(before, after, lines)
+  const isEdited = item && item.text !== known?.text && asked === null
+  return become(before, isEdited ? withOvertakenRestored(after, item) : after, lines)
 }
 
 function importItems(

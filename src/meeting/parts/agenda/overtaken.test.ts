@@ -49,6 +49,35 @@ testMeetings(
   ],
 )
 
+const fall = { type: 'fall', item: 3 }
+const reword = (text: string, original = fee(110)) => ({ type: 'reword', item: 3, original, text })
+const [slip, undo] = [fee(101), fee(100)].map((text) => edit(1, { text }))
+
+testMeetings(
+  'a chair’s edit that is undone gives an amendment back',
+  [motion('Fee', { text: fee(100) }), [fee(110), fee(120)].map(amend), open],
+  [
+    [slip, fall, item(3, { state: 'withdrawn' })],
+    [slip, fall, undo, item(3, { state: 'planned' })],
+    [slip, reword(fee(121), fee(101)), undo, item(3, { text: fee(120) })],
+    [slip, reword(fee(121), fee(101)), put(on(3)), undo, item(3, { text: fee(121) })],
+    [carryFirst, fall, edit(1, { text: fee(110, 'June') }), item(3, { state: 'withdrawn' })],
+  ],
+)
+
+testMeetings(
+  'a rewording keeps to the sentences of its amendment',
+  [motion('Fee', { text: fee(100) }), [fee(110), fee(120)].map(amend), open, carryFirst],
+  [
+    [reword('The fee is 120 a year. It is due in May.'), 'done'],
+    [reword(fee(120, 'June')), 'beyondAmendment'],
+    [reword(fee(110, 'June')), 'beyondAmendment'],
+    [reword('The fee is 120.'), 'beyondAmendment'],
+    [reword(`${fee(120)}\nThe clubhouse is sold.`), 'beyondAmendment'],
+    [reword('The fee is 120. The clubhouse is sold. It is due in May.'), 'beyondAmendment'],
+  ],
+)
+
 const asMoved = programme(4)
 const figuresIn = (text: string): string[] => text.match(/\d{4}/g) ?? []
 

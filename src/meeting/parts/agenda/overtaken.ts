@@ -5,9 +5,19 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
 import { changeItem, itemOf, noItem, type Patch } from './items.ts'
-import { isOvertaken, presentText } from './standing/clashes.ts'
+import { againstPresent, isOvertaken, presentText } from './standing/clashes.ts'
+import { sentencesIn } from './standing/sentences.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
+
+/** Whether a text strikes or changes a sentence that the amendment leaves alone, or brings more sentences than it does. */
+function goesBeyond(amendment: Item, present: string, text: string): boolean {
+  const had = sentencesIn(present)
+  const moved = sentencesIn(againstPresent(present, amendment))
+  const worded = sentencesIn(text)
+  const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
+  return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
+}
 
 function rewording(
   agenda: Agenda,
@@ -18,6 +28,7 @@ function rewording(
   if (motion.amended) return refuse('textUnconfirmed')
   const fields = amendmentOf(agenda, { ...words, item: motion.id }, asked)
   if (isRejection(fields)) return fields
+  if (goesBeyond(amendment, words.original, words.text)) return refuse('beyondAmendment')
   const { title, text, original = '' } = amendment
   const hasUsualTitle = title === usualTitle(motion, original, text)
   return {
@@ -48,7 +59,7 @@ export function settleOvertaken(
   return { agenda: after, lines: amendment.label ? [systemLine(code, { item: amendment.label })] : [] }
 }
 
-/** After an annulment, an amendment that has not been put is as it was moved, unless its words are still gone. */
+/** After an annulment or an edit, an amendment that has not been put is as it was moved, unless its words are still gone. */
 export function withOvertakenRestored(agenda: Agenda, motion: Item): Agenda {
   const present = presentText(agenda, motion)
   return agenda.map((item) => {

@@ -1,7 +1,7 @@
 // Sealed minutes are read by this rule, so it must not change.
 
 /** Without their numbers, bullets and closing marks. */
-const sentencesIn = (text: string): string[] =>
+export const sentencesIn = (text: string): string[] =>
   text
     .replace(/^ *(?:\(?(?:\d{1,2}|[a-z])[.)]|[-*•])\s/gm, '')
     .split(/[.;](?:\s|$)|\n/)

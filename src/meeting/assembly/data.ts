@@ -52,7 +52,7 @@ export type Census = {
   call: 1 | 2
   /** This is set if represented members do not count towards the quorum. */
   presentAlone?: true
-  /** In a question: how many of its `barred` are not on the roll, but hold proxies. Absent if none. */
+  /** In a question: how many of its `barred` are not on the roll, but hold proxies or have a substitute. Absent if none. */
   barredGuests?: number
   /** In a question on which only one class of members votes. All numbers are then of that class. A running `poll` leaves out `members`. */
   class?: { name: string; members?: MemberId[]; places?: MemberId[] }

@@ -16,7 +16,7 @@ import { markedIn } from './marks.ts'
 import { isChoice } from './method.ts'
 import { isRanked, withoutGaps } from './ranks.ts'
 import { type Attendance, electorsOf, rightTo } from './right.ts'
-import { isEntitled, occupantOf } from './roll.ts'
+import { isReplaced } from './roll.ts'
 import { weightOf } from './weights.ts'
 import type { Draft } from '../preparation/advance/items.ts'
 import {
@@ -186,10 +186,8 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
   leaveOut(voteless, item.title, 'noVote')
   const { roll } = assembly
   // The chair has confirmed the loss of a delegate's votes when a substitute took their place.
-  const isReplaced = (member: MemberId): boolean =>
-    !isEntitled(roll, member) && occupantOf(roll, member) !== undefined
   const barred = voteless.filter(
-    (member) => roll.has(member) && member !== putting.census.presiding?.member && !isReplaced(member),
+    (member) => roll.has(member) && member !== putting.census.presiding?.member && !isReplaced(roll, member),
   ).length
   const notice =
     leftOut.length + barred > 0

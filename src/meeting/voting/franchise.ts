@@ -29,6 +29,12 @@ export function rollOfClass(roll: Roll, only: { members: readonly MemberId[]; gr
   return new Map(Array.from(roll).filter((entry) => !entry[1].struck && isIn(entry)))
 }
 
+/** A bar holds for the member whom it names, and for a substitute in their place. */
+export const isBarredBy = (
+  named: readonly MemberId[],
+  [member, { place = member }]: [MemberId, Enrolled],
+): boolean => named.includes(member) || named.includes(place)
+
 /** A class as its census has it. `places` is there if a substitute has one of them. */
 export function censusOfClass(name: string, roll: Roll): Required<Census>['class'] {
   const members = Array.from(roll.keys())

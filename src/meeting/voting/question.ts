@@ -9,12 +9,12 @@ import type { Question } from '../model/poll.ts'
 import type { Elector, QuestionDraft } from '../model/question.ts'
 import { refuse } from '../model/rejections.ts'
 import { isUncounted } from './declaration.ts'
-import { censusOfClass, isLeftOut, rollOfClass } from './franchise.ts'
+import { censusOfClass, isBarredBy, isLeftOut, rollOfClass } from './franchise.ts'
 import { castIn } from './ledger.ts'
 import { namedIn, votersLines } from './lines.ts'
 import { countsShares, majorityFor } from './needed.ts'
 import { resultLines, rulesOf } from './result-lines.ts'
-import { entitledBy, isEntitled } from './roll.ts'
+import { entitledBy, isEntitled, placeOf } from './roll.ts'
 import { withMeasure } from './weights.ts'
 
 export type Asking = Readonly<{
@@ -48,9 +48,19 @@ export type Held = Readonly<{ terms: QuestionTerms; electors: Elector[]; lines: 
 /** A majority says itself what it counts. */
 export const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
 
+/** A delegate stays among the barred while a substitute has the place, so that the minutes and a repeat name them. */
+function barredIn(roll: Roll, named: readonly MemberId[], holders: Asking['holders']): MemberId[] {
+  const voters = Array.from(roll)
+    .filter((entry) => !entry[1].struck && isBarredBy(named, entry))
+    .map(([member]) => member)
+  const concerned = new Set([...voters, ...voters.map((member) => placeOf(roll, member))])
+  return [...new Set([...named.filter((one) => concerned.has(one) || holders?.has(one)), ...voters])]
+}
+
 function basisOf({ rules, roll: all, draft: given, chair, holders, isFixed }: Asking): Basis | Rejection {
   const roll = given.class ? rollOfClass(all, given.class) : all
-  const draft = isFixed ? given : withMeasure(given, roll, rules)
+  const barred = barredIn(roll, given.barred, holders)
+  const draft = isFixed ? given : withMeasure({ ...given, barred }, roll, rules)
   if (isRejection(draft)) return draft
   const majority = majorityFor(rules, draft)
   if (majority === undefined) return refuse('invalidMajority')
@@ -58,7 +68,6 @@ function basisOf({ rules, roll: all, draft: given, chair, holders, isFixed }: As
   if (majority && measure && (measure === 'shares') !== countsShares(majority))
     return refuse('invalid', { field: 'election' })
   const election = draft.election && (majority ? withoutMeasure(draft.election) : draft.election)
-  const barred = [...new Set(draft.barred)].filter((one) => isEntitled(roll, one) || holders?.has(one))
   const presides =
     rules.castingVoteOnly && chair !== null && isEntitled(roll, chair) && !barred.includes(chair)
   const presiding = presides ? { presiding: { member: chair, name: roll.get(chair)?.name ?? '' } } : {}

@@ -58,6 +58,10 @@ export const isEntitled = (roll: Entitlements, member: MemberId): boolean =>
 export const isVoteless = (roll: Roll | null, member: MemberId): boolean =>
   roll?.get(member)?.isVoteless === true && !isEntitled(roll, member)
 
+/** Whether another member has the vote of this one's place. */
+export const isReplaced = (roll: Roll | null, member: MemberId): boolean =>
+  roll?.get(member)?.struck === true && occupantOf(roll, member) !== undefined
+
 /** Yields the members who may vote. */
 export function* entitledBy(roll: Roll): Generator<MemberId> {
   for (const [member, { struck }] of roll) if (!struck) yield member

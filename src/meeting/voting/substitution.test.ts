@@ -121,6 +121,33 @@ test('a substitute who is picked by name is in that class, but not by a group of
   }
 })
 
+test('a bar holds for the place of a delegate, and a substitute’s own bar stays with them', () => {
+  const [seated, handedBack] = [[seat(7, 3)], [seat(7, 3), seat(3, 7)]]
+  for (const [changes, named, barred] of [
+    [seated, [3], [3, 7]],
+    [seated, [7], [7]],
+    [[...seated, seat(8, 7)], [3], [3, 8]],
+    [handedBack, [3, 7], [3]],
+    [handedBack, [7], []],
+  ]) {
+    const meeting = opened()
+    for (const command of [...changes, { ...question, barred: named }])
+      assert.equal(meeting.ask(1, command), 'done')
+    assert.deepEqual(meeting.view.poll.barred, barred)
+  }
+})
+
+test('a delegate who comes back is checked in without a vote', () => {
+  const meeting = opened()
+  const checkIn = (user: number) => meeting.ask(1, { type: 'checkin', user, way: 'paper' })
+  meeting.ask(1, seat(7, 3))
+  meeting.ask(1, { type: 'roll', user: 4, entitled: false, reason: 'In arrears' })
+  assert.deepEqual([3, 4].map(checkIn), ['done', 'cannotCheckIn'])
+  assert.equal(meeting.view.assembly.census.present, 1)
+  assert.equal(meeting.ask(1, seat(3, 7)), 'done')
+  assert.equal(meeting.view.assembly.census.present, 2)
+})
+
 /** The model knows only which place each member has or had last, and who has a vote. */
 function play(random: Random, seen: Set<string>): void {
   const meeting = opened({ guests: random.chance(0.5) })
@@ -167,7 +194,9 @@ function play(random: Random, seen: Set<string>): void {
   function decide(terms: object): void {
     give({ ...question, ...terms }, 'done')
     const { id: poll, question: words } = meeting.told('admins', 'poll')
-    const mayVote = [...voting].filter((id) => !terms.class || north.includes(places.get(id)))
+    const inClass = [...voting].filter((id) => !terms.class || north.includes(places.get(id)))
+    const mayVote = inClass.filter((id) => !terms.barred?.some((one) => [id, places.get(id)].includes(one)))
+    if (inClass.some((id) => !mayVote.includes(id) && !terms.barred.includes(id))) seen.add('barred place')
     const cast = new Set(terms.item ? inAdvance.filter((id) => voting.has(id)) : [])
     for (const by of here)
       for (const member of everybody)
@@ -190,10 +219,10 @@ function play(random: Random, seen: Set<string>): void {
     )
     assert.deepEqual(
       [result.census.entitled, result.tally[0], result.outcome.shares.tally[0]],
-      [mayVote.length, cast.size, String(used.reduce((sum, place) => sum + sharesOf(place), 0))],
+      [inClass.length, cast.size, String(used.reduce((sum, place) => sum + sharesOf(place), 0))],
     )
     // A repeat has the class of the last count, which would lack a place that was vacant then.
-    if (terms.class && mayVote.length === north.length) lastClass = termsPut(result, 5).class
+    if (terms.class && inClass.length === north.length) lastClass = termsPut(result, 5).class
     if (terms.class && [...cast].some((id) => substitutes.includes(id))) seen.add('substitute in class')
   }
 
@@ -204,7 +233,8 @@ function play(random: Random, seen: Set<string>): void {
         random.pick(others),
         random.pick(others),
       )
-    decide(round === 3 ? onRoof : random.chance(0.7) ? { class: lastClass } : {})
+    const barred = random.chance(0.5) ? [random.pick(others)] : []
+    decide(round === 3 ? onRoof : { barred, ...(random.chance(0.7) && { class: lastClass }) })
   }
 }
 
@@ -212,6 +242,7 @@ test('whoever comes and goes, a place has one vote, with the shares and the clas
   const seen = new Set<string>()
   for (let round = 0; round < Math.max(30, casesOf(200)); round++) play(new Random(seed + round), seen)
   assert.deepEqual([...seen].sort(), [
+    'barred place',
     'delegateHasNoVote',
     'done',
     'handed back',

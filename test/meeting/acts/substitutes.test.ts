@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { houseRules } from '../../support/assembly.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { motion, occurrences, RealMeeting } from '../../support/real-meeting.ts'
@@ -97,4 +98,54 @@ test('a delegate who was present, and the proxies that they held, get a box whil
     flat(short),
     /One member was replaced although present.* Olga gave the place of Cy to a substitute\./,
   )
+})
+
+test('a substitute does not discharge the delegate whose place they have, and the minutes name both', async () => {
+  const meeting = new RealMeeting(club, ids)
+  const bar = { barred: [ids.Bo] }
+  await meeting.call([
+    motion('Discharge', 'Bo is discharged.', { draft: { kind: 'motion', question: 'Discharge', ...bar } }),
+  ])
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Flo')
+  await meeting.give(seat('Flo', 'Bo', { confirmed: true }))
+  await meeting.hands('Discharge', [2, 1, 0], bar)
+
+  const { short, facts } = await meeting.finish()
+  assert.equal(facts.polls[0].electors.length, 3)
+  assert.match(flat(short), /Not allowed to vote on this: Bo and Flo\./)
+  assert.deepEqual(boxed(facts), [])
+})
+
+test('a decision gets a box if the delegate was back while the substitute had the place', async () => {
+  const meeting = new RealMeeting(club, ids)
+  // The minutes have the times of arrivals in whole seconds.
+  const arrive = (name: string) => meeting.arrive(name).then(() => sleep(1100))
+  await meeting.call(motions('Oars', 'Sails', 'Maps'))
+  await meeting.open('Ada', 'Bo', 'Flo')
+  await meeting.give(seat('Flo', 'Di'))
+  await meeting.hands('Oars', [2, 1, 0])
+  await arrive('Di')
+  await meeting.hands('Sails', [2, 1, 0])
+  await meeting.give(seat('Di', 'Flo', { confirmed: true }))
+  await meeting.hands('Maps', [2, 1, 0])
+
+  const { short, facts } = await meeting.finish()
+  assert.deepEqual(boxed(facts), [['displaced', 'Di', 1]])
+  assert.match(flat(short), /Sails are bought.*Olga gave the place of Di to a substitute\..*Maps/)
+})
+
+test('handing a place back ends the substitute’s proxies without a box, and all sittings count as taking part', async () => {
+  const meeting = new RealMeeting(club, ids)
+  await meeting.call(motions('Oars', 'Sails'))
+  await meeting.open('Ada', 'Flo')
+  await meeting.give(seat('Flo', 'Cy'), { type: 'mandate', principal: ids.Ed, holder: ids.Flo })
+  await meeting.hands('Oars', [2, 1, 0])
+  await meeting.give({ type: 'adjourn' }, seat('Cy', 'Flo', { confirmed: true }))
+  await meeting.arrive('Ada', 'Bo', 'Cy', 'Di')
+  await meeting.give({ type: 'resume' })
+  await meeting.hands('Sails', [2, 1, 1])
+
+  const { short, facts } = await meeting.finish()
+  assert.deepEqual(boxed(facts), [])
+  assert.match(flat(short), /4 of 5 voting members took part.* Olga ended the proxy of Ed\./)
 })

@@ -340,14 +340,16 @@ class Assembly {
     if (!everybody.includes(place)) await this.#go(place, 'left')
   }
 
-  /** A bar is personal: it takes the vote of a substitute, and not that of a barred delegate's substitute. */
-  #chooseBarred(): number[] {
+  /** A bar takes the vote of a substitute, whether it names them or the delegate who first had their place. */
+  #chooseBarred(): { places: number[]; named: number[] } {
     const taken = [...weights.keys()].filter((place) => this.#seated[place] !== place)
-    if (taken.length === 0) return []
+    if (taken.length === 0) return { places: [], named: [] }
     const place = this.#random.pick(taken)
     const isDelegate = this.#seated[bench] === place && this.#random.chance(0.5)
     this.#count(isDelegate ? 'barred delegate' : 'barred substitute')
-    return [isDelegate ? bench : place]
+    if (isDelegate) return { places: [bench, place], named: [bench] }
+    // That substitute may be the delegate of another place.
+    return { places: taken.filter((one) => [place, this.#seated[place]].includes(one)), named: [place] }
   }
 
   async #takeBreak(kind: Break): Promise<void> {
@@ -370,7 +372,8 @@ class Assembly {
     // Opening a page during a break is no arrival.
     for (const one of this.#here.keys())
       if (one !== 0 && (isAdjourned || one !== opener)) this.#notBack.add(one)
-    this.#lost.clear()
+    if (kind === 'lunch') for (const one of this.#lost) this.#notBack.add(one)
+    else this.#lost.clear()
     this.#inHall.clear()
     if (kind !== 'lunch') this.#isQuorumReached = false
   }
@@ -448,14 +451,15 @@ class Assembly {
     const members = [...weights.keys()]
       .filter((one) => !this.#outside.includes(one))
       .map((one) => this.#meeting.user(one))
-    this.#barred = mode === 'named' || mode === 'hands' ? this.#chooseBarred() : []
+    const bar = mode === 'named' || mode === 'hands' ? this.#chooseBarred() : null
+    this.#barred = bar?.places ?? []
     this.#outside.push(...this.#barred)
     await this.#chair({
       type: 'newpoll',
       ...(onFee ? { kind: 'motion', purpose: onFee.purpose } : { kind: 'choice', answers: ['A', 'B', 'C'] }),
       ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
       ...(!bloc && { item, advanceKnown: mode !== 'named' || this.#barred.length > 0 }),
-      barred: this.#barred.map((one) => this.#user(one)),
+      barred: bar?.named.map((one) => this.#user(one)) ?? [],
       mode: mode === 'hands' ? 'named' : mode,
       hallTotals: true,
       question,

@@ -44,9 +44,10 @@ const takingPart = ({ present, represented, advance = 0 }: Census): number => pr
 const needsQuorum = ({ needed, shares }: Census): boolean => needed > 0 || shares?.quorum !== undefined
 
 /** The attendance by which the meeting could decide: that at the opening, unless it was mistaken or grew enough only later. */
-function decidingCensus(opening: Census, { facts, votes }: ShortWording): Census {
+function decidingCensus(opening: Census, { facts, votes, reader }: ShortWording): Census {
+  const isOfFirstSitting = needsQuorum(opening) || reader === 'extract'
   const later = votes
-    .filter(({ poll }) => !breakBefore(facts, poll))
+    .filter(({ poll }) => !isOfFirstSitting || !breakBefore(facts, poll))
     .flatMap(({ poll: { decision } }) => (decision && !decision.census.class ? decision.census : []))
   const [first = opening] = later
   const wasTickedLate = facts.typedUp !== undefined && first.present > opening.present

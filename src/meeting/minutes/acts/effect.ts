@@ -153,7 +153,7 @@ export function effectsOn(facts: WeighedFacts, poll: MinutesPoll, acts: readonly
     const isOutside = !elector && (isBarred || inClass?.has(member) === false)
     const hasLostVote =
       own.findLast(({ after }) => after !== undefined)?.after === null || (isOutside && has('regrouped'))
-    if (own.length === 0 || (isOutside && !hasLostVote)) return []
+    if (own.length === 0 || (isOutside && !hasLostVote) || (barred.has(member) && has('displaced'))) return []
 
     const hasMissed = has('missedWhileGone') || has('holderMissedWhileGone')
     const isAbsent = facts.long ? unsent.some(has) && !has('paper') : !elector || hasMissed

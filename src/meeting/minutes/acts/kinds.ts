@@ -65,7 +65,7 @@ export const actKinds = {
   byMargin: {
     taken: 'After the invitation, an officer took the vote from somebody who is still a member.',
     displaced:
-      'A substitute took the place of a delegate who was present, or had a proxy or a vote in advance.',
+      'A substitute took the place of a delegate who was present then or at the vote, or had a proxy or a vote in advance.',
     removed: 'An officer removed a voter from the meeting.',
     holderGone: 'An officer removed or struck off the holder of a proxy.',
     advanceDropped: 'Any other change dropped votes in advance.',

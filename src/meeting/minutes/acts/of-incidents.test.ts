@@ -181,7 +181,9 @@ test('a substitution takes only what the delegate was using, and handing the pla
   function actsAfter(fields: object): unknown[] {
     const incidents = [{ ...out, isContested: false, ...fields }, back]
     return incidents
-      .flatMap((one) => actsOfIncident(one, { items: [], polls: [], attendance: [], incidents }, {}))
+      .flatMap((one) =>
+        actsOfIncident(one, { items: [], polls: [], attendance: [], rollChanges: [], incidents }, {}),
+      )
       .map(({ kind, member, items }) => [kind, member, items])
   }
   assert.deepEqual(actsAfter({}), [])

@@ -7,13 +7,17 @@ import { postalCountIn } from '../postal.ts'
 import type { Act, FoundAct, IncidentIds } from './data.ts'
 import type { ActKind } from './kinds.ts'
 import { endsAlikeUnder } from './same-outcome.ts'
+import { isDelegate, pollsSatOut } from './substitutes.ts'
 
 type Of<Type extends IncidentType> = Extract<Incident, { type: Type }>
 
 /** What the store knows about an incident besides its fields. */
 export type IncidentSetting = IncidentIds & Pick<Act, 'afterPoll' | 'duringPoll' | 'isBeforeOpening'>
 
-type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'long' | 'attendance' | 'circumstances' | 'incidents'>
+type Meeting = Pick<
+  MinutesFacts,
+  'items' | 'polls' | 'long' | 'attendance' | 'circumstances' | 'incidents' | 'rollChanges'
+>
 type Finder<Type extends IncidentType> = (
   incident: Of<Type>,
   facts: Meeting,
@@ -64,6 +68,25 @@ function displaced({ member, name, isContested, items }: Of<'substituted'>, fact
   const act: Act = { kind: 'displaced', member, name, ...rightOf(facts, member, false) }
   if (isContested) return [act]
   return items ? [{ ...act, items }] : []
+}
+
+/** A delegate who was away at the handover loses their vote in the polls for which they are back. */
+function passedOver(
+  { member, name, isContested }: Of<'substituted'>,
+  facts: Meeting,
+  { afterPoll }: IncidentSetting,
+): Act[] {
+  const polls = isContested ? [] : pollsSatOut(facts, member, afterPoll)
+  return polls.length > 0
+    ? [{ kind: 'displaced', member, name, polls, ...rightOf(facts, member, false) }]
+    : []
+}
+
+/** A substitute holds proxies only until the delegate is back, so nobody was shut out when those end. */
+function proxiesEnded(incident: Of<'substituted'>, facts: Meeting): Act[] {
+  const acts = representedIn(incident)
+  if (isDelegate(facts, incident.member)) return acts
+  return acts.map((act) => ({ ...act, kind: 'proxyEnded', holder: incident.name }))
 }
 
 /** Whoever comes in has got back what an officer last took from them, if anything. */
@@ -182,9 +205,10 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   },
   rightChanged: (incident, facts) =>
     incident.isEntitled ? given(incident, facts) : [...taken(incident, facts), ...representedIn(incident)],
-  substituted: (incident, facts) => [
+  substituted: (incident, facts, setting) => [
     ...displaced(incident, facts),
-    ...representedIn(incident),
+    ...passedOver(incident, facts, setting),
+    ...proxiesEnded(incident, facts),
     ...givenBack(incident, facts),
   ],
   removed(incident, { attendance }) {

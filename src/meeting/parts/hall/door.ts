@@ -1,7 +1,7 @@
 import type { Rejection } from '../../../hub/rejection.ts'
 import type { Millis } from '../../../hub/telling.ts'
 import { revokeOnJoin } from '../../voting/mandate.ts'
-import { findMembers, isEntitled, isVoteless } from '../../voting/roll.ts'
+import { findMembers, isEntitled, isReplaced, isVoteless } from '../../voting/roll.ts'
 import { both, type Change } from '../../model/change.ts'
 import { systemLine } from '../../model/lines.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -60,6 +60,7 @@ export function checkIn(
   const belongs =
     isEntitled(roll, member) ||
     isVoteless(roll, member) ||
+    isReplaced(roll, member) ||
     holdersIn(meeting).includes(member) ||
     new Map(invitedTo(assembly)).has(member)
   if (way && (!belongs || banned.has(member))) return refuse('cannotCheckIn', { name })
@@ -159,7 +160,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         isOnline: hasArrived(attendees.get(id)),
         ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
         ...(cancelsAdvance(meeting, id) && { cancelsAdvance: true as const }),
-        ...(isVoteless(roll, id) && { isVoteless: true as const }),
+        ...((isVoteless(roll, id) || isReplaced(roll, id)) && { isVoteless: true as const }),
         ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }
     }),

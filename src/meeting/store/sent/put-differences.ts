@@ -27,7 +27,7 @@ import {
 import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import type { Agenda, Item } from '../../parts/agenda/types.ts'
 import { isSameQuestion } from '../../voting/asked.ts'
-import { rollOfClass } from '../../voting/franchise.ts'
+import { isBarredBy, rollOfClass } from '../../voting/franchise.ts'
 import { termsOfClass } from '../../voting/repeat.ts'
 import { draftFor, isBarLeftToDesk, settingFor } from '../../voting/item-terms.ts'
 import { namesOn } from '../../voting/marks.ts'
@@ -355,15 +355,12 @@ function candidateSides(comparison: Comparison): Sides[] {
 function voterSides({ put, is, agenda, prepared, entitled, language }: Comparison): Sides[] {
   const t = incidentTextsIn(language)
   const votersBy = (barred: readonly MemberId[], only?: Prepared['class']) => {
-    const without = new Set(barred)
-    const members = Array.from(
-      only ? rollOfClass(entitled, only) : entitled,
-      ([id, { name }]) => [id, name] as const,
-    )
-    const names = members.flatMap(([id, name]) => (without.has(id) ? name : []))
+    const members = Array.from(only ? rollOfClass(entitled, only) : entitled)
+    const names = members.filter((one) => isBarredBy(barred, one)).map(([, { name }]) => name)
+    const others = members.filter((one) => !isBarredBy(barred, one)).map(([id, { name }]) => [id, name])
     const voters = only ? `${only.name} (${members.length})` : t('putDiffers.all')
     return {
-      voting: [only !== undefined, members.filter(([id]) => !without.has(id))],
+      voting: [only !== undefined, others],
       text: names.length > 0 ? t('putDiffers.without', { voters, names: t.list(names) }) : voters,
     }
   }

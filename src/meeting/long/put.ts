@@ -108,9 +108,13 @@ export function mayAnswer(
   )
 }
 
-/** SQL for whether opened vote `v` has a question that a voter may answer. It repeats `mayAnswer` for mails to many, and twins.test.ts holds the two equal. */
-export const hasQuestion = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`exists (
-  select from plenum.item q where q.meeting_id = v.meeting_id and q.state <> 'withdrawn'
+/** SQL for whether opened vote `v` has a question `q` that a voter may answer. It repeats `mayAnswer` for mails to many, and twins.test.ts holds the two equal. */
+export const hasQuestion = (
+  sql: ISql,
+  member: PendingQuery<Row[]>,
+  among = sql`true`,
+): PendingQuery<Row[]> => sql`exists (
+  select from plenum.item q where q.meeting_id = v.meeting_id and q.state <> 'withdrawn' and ${among}
     and (q.draft -> 'barred' @> to_jsonb(${member})) is not true and (q.draft #> '{class,members}' @> to_jsonb(${member})) is not false
     and (${member} is distinct from v.chair_id
       or (v.terms ->> 'names' = 'shown' and q.draft ->> 'kind' = 'motion' and q.draft #>> '{majority,tie}' = 'chair')))`

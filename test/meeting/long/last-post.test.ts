@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answersOf, makeLongVote } from '../../support/long-vote.ts'
+import { answersOf, makeLongVote, motion } from '../../support/long-vote.ts'
 import { moveTime } from '../../support/move-time.ts'
 import { sharedAssociation } from '../../support/shared-association.ts'
 import { verifyBoth } from '../../support/verifiers.ts'
@@ -51,4 +51,20 @@ test('nothing waits for a form that was answered, or for a link that was only sh
     await vote.timeUp()
     await vote.reaches('over')
   }
+})
+
+test('a form is awaited for the question that its member has not answered online', async () => {
+  const questions = [motion('Boat?'), motion('Shed?')]
+  const vote = await makeLongVote(club, { chair: ada, questions })
+  await club.ok('GET', `/meetings/${vote.id}/invitations/links.csv`)
+  await vote.cast(ada, 0, 0)
+  await vote.cast(bo, 1, null)
+  const receivedOn = new Date().toISOString().slice(0, 10)
+  await vote.timeUp()
+  await vote.reaches('collecting')
+  await vote.desk('paper', { member: bo, receivedOn, answers: answersOf([null, 1]) })
+  await vote.desk('count', {})
+  await vote.reaches('over')
+  const { polls } = (await vote.minutes()).json.facts
+  assert.deepEqual(polls.at(-1).tally, [1, 1, 0])
 })

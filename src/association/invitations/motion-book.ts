@@ -42,7 +42,7 @@ function amendmentEntry({ agenda }: Notice, item: Item, original: string, t: Inv
   return {
     heading: heading.filter(Boolean).join(' · '),
     isAmendment: true,
-    paragraphs: [...passages, ...plain(reason)],
+    paragraphs: [...passages, ...plain(reason), ...plain(recommendationText(item, minutesTexts(t.language)))],
   }
 }
 

@@ -98,7 +98,7 @@ test('an assembly is minuted in the order taken, with each decision only at its 
   assert.match(text, /Item 3: Hens .*Item 1: Reports .*Item 2: Rents /)
   for (const words of [
     'Resolved: Hens change. 21 for, 9 against; two thirds were needed',
-    'Amendment by Fay: Replace “change” by “fall”. Accepted by the mover. Resolved: Rents fall. 20 for, 7 against, 3 abstained',
+    'Amendment 2.1 by Fay: Replace “change” by “fall”. Accepted by the mover. Resolved: Rents fall. 20 for, 7 against, 3 abstained',
     'Annulled: Water change. 20 for, 10 against Sue gave this reason: “Miscounted”. The result that does not stand: Carried.',
     'Rejected: Gate change. Declared by the chair, without a count',
     'Elected: Eli, who accepted Secret ballot: Eli 17, Dag 12, 1 invalid',

@@ -39,9 +39,9 @@ test('a motion of 30,000 characters with 60 amendments is printed once, and deci
   assert.ok(text.length > 30_000)
   await meeting.call([motion('Programme', text)])
   for (let n = 60; n > 0; n--) await amend(`A${n}`, `${1000 + n}`, `${2000 + n}`)
-  assert.deepEqual([meeting.item('A1').label, meeting.item('A60').label], ['1.1', '1.60'])
+  assert.deepEqual([meeting.item('A1').label, meeting.item('A60').label], ['1.60', '1.1'])
   const book = await invitation()
-  assert.match(book, /1\.7 Paragraph 7 · Bo.*?<del>1007<\/del><ins>2007<\/ins>/)
+  assert.match(book, /1\.54 Paragraph 7 · Bo.*?<del>1007<\/del><ins>2007<\/ins>.*1\.53 Paragraph 8/s)
   assert.equal(occurrences(book, 'Branch 7.4 '), 1)
 
   await meeting.open(...memberNames(6))
@@ -124,6 +124,26 @@ test('a recommendation stands beside its motion, and a question about it says wh
   await meeting.desk.line('Question 1: item 1 is adopted by the answer "Yes"')
   const { short, text } = await meeting.finish()
   for (const minutes of [short, text]) assert.match(minutes, sentence)
+})
+
+test('an amendment has its number, its paragraph and its recommendation in every document', async () => {
+  const text = programme(5)
+  await meeting.call([motion('Programme', text)])
+  await amend('Preamble', 'The federation', 'We walk.\nThe federation')
+  await amend('Fewer', '1003', '3')
+  await meeting.on('Fewer', 'item', { recommends: 'reject', recommendedBy: 'the committee' })
+  const sentence = /Paragraph 3.*Recommendation of the committee: reject the amendment\./s
+  assert.match(await invitation(), sentence)
+  await meeting.open(...memberNames(6))
+  await put('Preamble', won)
+  await confirm('The federation', 'We walk.\nThe federation')
+  await put('Fewer', lost)
+  assert.ok(
+    meeting.desk.lines().some(({ message }) => message.includes('"¶ 3 The federation pays for [1003')),
+  )
+  const { short, text: full } = await meeting.finish()
+  for (const minutes of [short, full]) assert.match(minutes, sentence)
+  assert.match(short, /Amendment 1\.2 by Bo: Paragraph 3/)
 })
 
 test('the chair changes the speaking time, and the rules stay', async () => {

@@ -57,12 +57,14 @@ function backingTexts(
 
 function amendmentBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const { short } = wording
-  const label = item.mover === '' ? short('amendment') : short('amendmentBy', { name: item.mover })
+  const amendment = `${short('amendment')} ${item.label}`.trim()
+  const label = item.mover === '' ? amendment : short('amendmentBy', { amendment, name: item.mover })
   return [
     ...written(label, amendmentText(item, wording)),
     ...written(wording.t('asMoved'), amendmentAsSent(item, wording)),
     ...lines(item.asMoved ? [wording.t('overtaken.reworded')] : []),
     ...lines(backingTexts({ ...item, mover: '' }, wording)),
+    ...typed(recommendationText(item, wording.t)),
   ]
 }
 

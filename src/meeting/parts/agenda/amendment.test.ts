@@ -1,4 +1,5 @@
 import { edit, hold, item, motion, open, put, testMeetings } from '../../../../test/support/meeting-rows.ts'
+import { programme } from '../../../../test/support/programme.ts'
 
 const amend = (text, more?) => ({ type: 'amend', item: 1, text, ...more })
 const titled = (title) => item(2, { title })
@@ -42,4 +43,32 @@ testMeetings(
       'votedOn',
     ],
   ],
+)
+
+const long = programme(5)
+const inParagraph = (n: number, more?) => amend(long.replace(`${1000 + n}`, '7'), more)
+
+testMeetings(
+  'before the opening too, an amendment keeps its number, and stands in the order of the text',
+  [motion('Programme', { text: long }), inParagraph(3), inParagraph(5)],
+  [
+    [inParagraph(1), { listed: ['4: 1.3', '2: 1.1', '3: 1.2'] }],
+    [inParagraph(1, { as: 2 }), edit(4, { state: 'planned' }), { listed: ['4: 1.3', '2: 1.1', '3: 1.2'] }],
+    [edit(3, { before: 2 }), { listed: ['3: 1.2', '2: 1.1'] }],
+    [edit(2, { state: 'withdrawn' }), { listed: ['2: ', '3: 1.2'] }],
+    [edit(2, { state: 'withdrawn' }), inParagraph(4), { listed: ['2: ', '4: 1.3', '3: 1.2'] }],
+    [motion('Part', { parent: 1, before: 2 }), { listed: ['4: 1.3', '2: 1.1', '3: 1.2'] }],
+    [motion('First', { before: 1 }), { listed: ['2: 2.1', '3: 2.2'] }],
+    [
+      motion('Other'),
+      amend('No', { item: 4 }),
+      edit(5, { parent: 1 }),
+      { listed: ['2: 1.1', '3: 1.2', '5: 1.3'] },
+    ],
+  ],
+  ({ meeting }) => ({
+    listed: meeting.view.assembly.parts.agenda.flatMap(({ id, parent, label }) =>
+      parent ? `${id}: ${label}` : [],
+    ),
+  }),
 )

@@ -15,11 +15,11 @@ export type Recommends = (typeof recommendations)[number]
 
 /** For the texts that word a recommendation. Null if the item has none. */
 export function recommendationOf(
-  item: Pick<ItemData, 'recommends' | 'recommendedBy' | 'recommendedFor'>,
+  item: Pick<ItemData, 'recommends' | 'recommendedBy' | 'recommendedFor'> & { kind: string },
 ): Record<string, string> | null {
-  const { recommends, recommendedBy: by, recommendedFor: why } = item
+  const { kind, recommends, recommendedBy: by, recommendedFor: why } = item
   return recommends
-    ? { recommends, isNamed: String(Boolean(by)), by: by ?? '', why: why ? ` ${why}` : '' }
+    ? { kind, recommends, isNamed: String(Boolean(by)), by: by ?? '', why: why ? ` ${why}` : '' }
     : null
 }
 

@@ -109,26 +109,45 @@ function placed(agenda: Agenda, item: Item, before: number | null): Agenda {
   return descendantsOf(all, null)
 }
 
-/** Numbers the items. Moving renumbers them only before the opening; afterwards new items get the next number. */
+const lastPartOf = ({ label }: Item): number => Number(label.split('.').at(-1))
+const firstPartsOf = ({ label }: Item): string => label.replace(/\.?\d+$/, '')
+const highestOf = (items: Agenda): number => Math.max(0, ...items.map(lastPartOf))
+
+/**
+ * Numbers the items. Moving renumbers them only before the opening; afterwards new items get the next number. An amendment
+ * always keeps its number under its motion, since delegations agree on it by that.
+ */
 function labelled(agenda: Agenda, isFixed: boolean): Agenda {
   const counts = new Map<number | null, number>()
   const labels = new Map<number, string>()
+  const keepsNumber = (item: Item): boolean =>
+    isAmendment(item) && item.label !== '' && firstPartsOf(item) === itemOf(agenda, item.parent)?.label
+  const taken = new Set(agenda.filter(keepsNumber).map((item) => `${item.parent}.${lastPartOf(item)}`))
   // It goes by labels, since an item that was moved under another has kept its own.
   const last = (parent: number | null): number =>
-    agenda
-      .filter(({ label }) => label.replace(/\.?\d+$/, '') === (parent === null ? '' : labels.get(parent)))
-      .reduce((max, { label }) => Math.max(max, Number(label.split('.').at(-1))), 0)
-  const next = (parent: number | null): string => {
-    const number = (counts.get(parent) ?? (isFixed ? last(parent) : 0)) + 1
-    counts.set(parent, number)
-    if (parent === null) return `${number}`
-    return labels.get(parent) ? `${labels.get(parent)}.${number}` : ''
+    highestOf(agenda.filter((item) => firstPartsOf(item) === (parent === null ? '' : labels.get(parent))))
+  function numberOf(item: Item): number {
+    const { parent } = item
+    if (keepsNumber(item)) return lastPartOf(item)
+    const isAppended = isAmendment(item) && !isFixed
+    let number = isAppended
+      ? highestOf(agenda.filter((one) => one.parent === parent))
+      : (counts.get(parent) ?? (isFixed ? last(parent) : 0))
+    do number++
+    while (taken.has(`${parent}.${number}`))
+    taken.add(`${parent}.${number}`)
+    if (!isAppended) counts.set(parent, number)
+    return number
+  }
+  const next = (item: Item): string => {
+    const { parent } = item
+    if (parent === null) return `${numberOf(item)}`
+    return labels.get(parent) ? `${labels.get(parent)}.${numberOf(item)}` : ''
   }
   return agenda.map((item) => {
-    const { id, parent } = item
     const keeps = isFixed && item.label !== ''
-    const label = keeps ? item.label : isOn(item) ? next(parent) : ''
-    labels.set(id, label)
+    const label = keeps ? item.label : isOn(item) ? next(item) : ''
+    labels.set(item.id, label)
     return label === item.label ? item : { ...item, label }
   })
 }

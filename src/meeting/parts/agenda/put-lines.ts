@@ -6,7 +6,7 @@ import type { PutWords } from '../../voting/words.ts'
 import { itemOf } from './items.ts'
 import { adoptingAnswer } from './standing/adopting.ts'
 import { againstPresent, presentText } from './standing/clashes.ts'
-import { isNumbered, passagesOf, passageText } from './standing/passages.ts'
+import { isNumbered, passagesOf, passageText, placesAsMoved } from './standing/passages.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
@@ -17,7 +17,13 @@ function passagesPut(agenda: Agenda, amendment: Item): Pick<PutWords, 'text'> {
   const motion = itemOf(agenda, amendedMotion(amendment))
   const present = motion && amendment.original ? presentText(agenda, motion) : ''
   if (!isNumbered(present)) return {}
-  return { text: passagesOf(present, againstPresent(present, amendment)).map(passageText).join(' ') }
+  const passages = passagesOf(present, againstPresent(present, amendment))
+  const places = placesAsMoved(passages, amendment)
+  return {
+    text: passages
+      .map(({ place, pieces }, n) => passageText({ place: places[n] ?? place, pieces }))
+      .join(' '),
+  }
 }
 
 /** A declared outcome has no answers to explain. */

@@ -1,10 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { isNumbered, passagesOf } from '../../../meeting/parts/agenda/standing/passages.ts'
+import { maxWords } from '../../../meeting/voting/words.ts'
 import { Changes, Numbered } from '../kit/changes.tsx'
 import type { Item, ShownWords } from '../live/assembly/items.ts'
 import { ClippedText, TypedText } from './step.tsx'
 import { t } from './texts.ts'
-import { type Asked, wordsBelow } from './words.ts'
+import { type Asked, isMerged, wordsBelow } from './words.ts'
 
 /** A text without marks. A long motion has numbered paragraphs. */
 export const plainWording = ({ text, kind }: ShownWords): JSX.Element =>
@@ -16,19 +17,21 @@ export const plainWording = ({ text, kind }: ShownWords): JSX.Element =>
 
 /** An item's text. An amendment is the passages that it changes. */
 export function wordingOf(words: ShownWords): JSX.Element {
-  const { text, original, kind } = words
+  const { text, original, kind, own } = words
   if (original === undefined || (kind === 'motion' && isNumbered(text))) return plainWording(words)
-  return <Changes before={original} after={text} context={kind === 'motion' ? Infinity : undefined} />
+  const context = kind === 'motion' || isMerged(words) ? Infinity : undefined
+  return <Changes before={original} after={text} context={context} own={own} />
 }
 
 /** On a ballot, an amendment keeps this many characters around each change. */
 const lead = 30
 
 /** An amendment with little of the words that stay, if its first change is not near the start. */
-export function aroundChanges({ text, original, kind }: ShownWords): ComponentChildren {
-  if (original === undefined || kind === 'motion') return undefined
+export function aroundChanges(words: ShownWords): ComponentChildren {
+  const { text, original, kind, own } = words
+  if (original === undefined || kind === 'motion' || isMerged(words)) return undefined
   const isCut = passagesOf(original, text, lead).some(({ pieces }) => pieces[0]?.kept.startsWith('…'))
-  return isCut ? <Changes before={original} after={text} context={lead} /> : undefined
+  return isCut ? <Changes before={original} after={text} context={lead} own={own} /> : undefined
 }
 type OnBallotProps = { vote: Asked; agenda: readonly Item[]; lines: number }
 
@@ -37,7 +40,7 @@ export function AmendmentOnBallot({ vote, agenda, lines }: OnBallotProps): JSX.E
   const { kind, original = '' } = words
   return (
     <>
-      <ClippedText lines={lines} excerpt={aroundChanges(words)}>
+      <ClippedText lines={isMerged(words) ? maxWords : lines} excerpt={aroundChanges(words)}>
         {wordingOf(words)}
       </ClippedText>
       {kind !== 'motion' && isNumbered(original) && (

@@ -1,20 +1,41 @@
 // The words that stand beside a question and its outcome.
 
 import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-word.ts'
-import { withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
+import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
+import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
 import { againstPresent, presentText } from '../../../meeting/parts/agenda/standing/clashes.ts'
-import { isNumbered } from '../../../meeting/parts/agenda/standing/passages.ts'
+import { isNumbered, paragraphsOf } from '../../../meeting/parts/agenda/standing/passages.ts'
 import { carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
 import { type PutWords, textToShow } from '../../../meeting/voting/words.ts'
 import { type Item, type ShownWords, textBelow } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { Result } from '../live/protocol.ts'
+import { t } from './texts.ts'
 
 export type Asked = PutWords & { question: string; answers: readonly string[]; item?: number | null }
 
+/** An item's recommendation without its reason; empty if it has none. */
+export function briefRecommendation(item: Item): string {
+  const values = recommendationOf({ ...item, recommendedFor: '' })
+  return values ? t('recommendation', values) : ''
+}
+
+/** A vote on several items, with the recommendation of each under its words. */
+function withRecommendations(vote: Asked, agenda: readonly Item[]): Asked {
+  let { text } = vote
+  for (const item of agenda.filter(({ id, recommends }) => recommends && vote.items?.includes(id))) {
+    const { text: entry = '' } = jointWords({ answers: [] }, [item])
+    text = text?.replace(entry, () => `${entry}\n(${briefRecommendation(item)})`)
+  }
+  return text === undefined ? vote : { ...vote, text }
+}
+
 /** The text that stands under a question, unless the question has all of it. */
-export function wordsAsPut(vote: Asked, agenda: readonly Item[]): ShownWords {
+export const wordsAsPut = (vote: Asked, agenda: readonly Item[]): ShownWords =>
+  wordsOf(withRecommendations(vote, agenda), agenda)
+
+function wordsOf(vote: Asked, agenda: readonly Item[]): ShownWords {
   const item = agenda.find(({ id }) => id === vote.item)
   const put = textToShow(vote, item)
   const words = vote.items ? { text: withoutRepeatedTitles(put.text, agenda) } : put
@@ -26,7 +47,18 @@ export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
   const present = presentText(agenda, motion)
-  return { text: againstPresent(present, item), original: present }
+  return {
+    text: againstPresent(present, item),
+    original: present,
+    ...(present !== item.original && { own: item }),
+  }
+}
+
+/** Whether an amendment would make a paragraph that neither its mover nor the meeting has seen. No part of that may be hidden. */
+export function isMerged({ text, original = '', own }: ShownWords): boolean {
+  if (!own) return false
+  const seen = new Set(paragraphsOf(`${original}\n${own.text}`))
+  return paragraphsOf(text).some((paragraph) => !seen.has(paragraph))
 }
 
 /** The text that voters see under a question. */
@@ -49,7 +81,7 @@ export function decidedWords(result: Result, agenda: readonly Item[]): string {
   const { question, outcome, annulled, text = '', wordings } = result
   const item = agenda.find(({ id }) => id === result.item)
   if (!outcome || annulled || isTextMisleading(agenda, item)) return ''
-  const words = wordings?.[outcome.winner ?? -1] ?? (text && wordsAsPut(result, agenda).text)
+  const words = wordings?.[outcome.winner ?? -1] ?? (text && wordsOf(result, agenda).text)
   return fold(words) === question ? '' : words
 }
 

@@ -21,8 +21,8 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     const desk = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },
       { type: 'items', items: [{ kind: 'motion', title: 'Programme', text }] },
-      ...amendments,
       { type: 'open' },
+      ...amendments,
       { type: 'goto', item: 1 },
     ])
     const phone = await visit(t, served.browser, served.plenum, desk.meeting, 6, { viewport: smallPhone })
@@ -67,6 +67,35 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await goOn(chair, 'Start the vote')
     await assertInSight(phone.getByText('“Yes” adopts the motion.'), radio(phone, 'Yes'))
     await picture(phone, 'passages-adopts-phone')
+  })
+
+  test('a ballot has the number of the motion book, and hides nothing of a paragraph that was just amended', async (t) => {
+    const carried = `We walk.\n${text.replace('pays for 1024', 'never pays for 1024')}`
+    const { chair, phone } = await meetingWith(
+      t,
+      { ...amendment(''), title: 'Never', text: carried },
+      {
+        ...amendment(''),
+        title: 'Seldom',
+        text: text.replace('Branch 24.1 reports', 'Branch 24.1 seldom reports'),
+      },
+      {
+        type: 'newpoll',
+        kind: 'motion',
+        question: 'Never',
+        minutes: 5,
+        item: 2,
+        purpose: 'amendment',
+        anyway: true,
+        declared: { result: 'accepted' },
+      },
+    )
+    await goOn(chair, /Seldom/, 'Vote on the amendment', 'Start the vote')
+    await assertInSight(radio(phone, 'Yes'))
+    await picture(phone, 'passages-merged-phone')
+    const ballot = phone.locator('.vote .changes')
+    assert.match(await ballot.innerText(), /^Paragraph 24 \(now 25\)\s+The federation never pays/)
+    await assertInSight(ballot.locator('ins', { hasText: 'seldom' }))
   })
 
   test('once its competitor is carried, no page shows an amendment against words that have gone', async (t) => {

@@ -78,6 +78,30 @@ suite('sub-items at the desk', { skip: noChromium }, async () => {
     await assertInSight(button(chair, '1.3 Hall done'), button(chair, '1.4 Attic done'))
   })
 
+  test('a list of recommendations leaves out what is advised against, and the ballot has each', async (t) => {
+    const items = [{ title: 'List' }, motion('Bus', 'We buy a bus.'), motion('Tent', 'We buy a tent.')]
+    const advice = (item, recommends) => ({ type: 'item', item, recommends, recommendedBy: 'the committee' })
+    const { meeting, chair } = await atDesk(t, served, [
+      rules,
+      { type: 'items', items },
+      advice(2, 'reject'),
+      advice(3, 'refer'),
+      ...underWay,
+    ])
+    const voter = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
+    await scrollAndPress(chair.getByText('More actions'))
+    await scrollAndPress(button(chair, 'Take sub-items together'))
+    await assertInSight(chair.getByText('Tick at least one.'))
+    await lookAt(chair, 'sub-items-advised')
+    for (const name of [/1.1 Bus.*reject the motion/, /1.2 Tent.*refer the motion/])
+      await press(chair.getByRole('checkbox', { name, checked: false }))
+    await goOn(chair, 'Start the vote')
+    await assertInSight(
+      voter.getByText(/a bus.\s\(Recommendation of the committee: reject.*\s1.2 Tent.*\s.*: refer/).first(),
+    )
+    await picture(voter, 'sub-items-advised-phone')
+  })
+
   test('the chair types who proposed and seconded a nominee', async (t) => {
     const { member, chair } = await atDesk(t, served, [
       rules,

@@ -15,8 +15,20 @@ type AgendaItem = TreeItem & {
   unconfirmed?: readonly number[]
 }
 
-/** Sentences, and the signs and spaces between them. */
-const sentencesOf = (text: string): string[] => text.split(/([.!?]?\n+|[.!?] +(?=\P{Ll})|[.!?]$)/u)
+/** A letter, a day's number or consonants alone, as in "z. B.", "1. Januar" and "bzw.". */
+const abbreviation = /(?:^|[^\p{L}\d])(?:\p{L}|\d{1,2}|[b-df-hj-np-tv-xz]+)$/iu
+
+/** Sentences, and the signs and spaces between them. Where an end is in doubt there is none, so that more amendments compete. */
+function sentencesOf(text: string): string[] {
+  const parts: string[] = []
+  let start = 0
+  for (const { 0: signs, index } of text.matchAll(/[.!?]?\n+|[.!?] +(?=[^\p{Ll}\d§ ])|[.!?]$/gu)) {
+    if (signs.startsWith('. ') && abbreviation.test(text.slice(start, index))) continue
+    parts.push(text.slice(start, index), signs)
+    start = index + signs.length
+  }
+  return [...parts, text.slice(start)]
+}
 
 function sentenceEdits(before: string, after: string): Edit[] {
   const edits: Edit[] = []

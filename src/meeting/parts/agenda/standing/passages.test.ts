@@ -68,6 +68,24 @@ test('amendments compete if they change the same sentence, even in other words o
   assert.ok(!isOvertaken(refuse.text, edited('four', 'six')))
 })
 
+test('no abbreviation or date hides that two amendments change one sentence', () => {
+  for (const middle of [
+    'nach § 4 Abs. 2',
+    'z. B. Fahrten',
+    'ab dem 1. Januar',
+    'Lager bzw. Fahrten',
+    'gem. § 4',
+  ]) {
+    const original = `Der Bund erstattet ${middle} an Stämme, die eine Schulung besuchen. Er berichtet.`
+    const [first, second] = [
+      edited('erstattet', 'erstattet nie', original),
+      edited('eine', 'keine', original),
+    ]
+    assert.ok(areCompeting(first, second) && isOvertaken(first.text, second), middle)
+    assert.ok(!areCompeting(first, edited('berichtet', 'schweigt', original)), middle)
+  }
+})
+
 test('an amendment against the present text has no words that have gone, and undoes nothing else', () => {
   const present = motion.replace('30,000', '45,000').replace('four', 'six')
   assert.equal(againstPresent(present, edited('30,000', '35,000')), present.replace('45,000', '35,000'))

@@ -90,6 +90,15 @@ export function passagesOf(before: string, after: string, context = usualContext
   return passages.map(({ place, pieces }) => ({ place, pieces: shortenedAround(pieces, context) }))
 }
 
+/** The places by which the motion book names an amendment's `passages` in the present text. Empty if they do not pair. */
+export function placesAsMoved(
+  passages: readonly Passage[],
+  { original = '', text }: Readonly<{ original?: string | undefined; text: string }>,
+): (Place | null)[] {
+  const places = passagesOf(original, text).map(({ place }) => place)
+  return places.length === passages.length ? places : []
+}
+
 /** For the texts that name a place. */
 export function placeValues({ from, to }: Place): Record<string, string | number> {
   const kind = from === to ? 'one' : from < to ? 'several' : to === 0 ? 'first' : 'after'

@@ -351,7 +351,9 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             />
           )}
           {hasVote(item) && <AllowSecret state={state} />}
-          {kind === 'motion' && <RecommendationFields item={item} onChange={change} />}
+          {(kind === 'motion' || kind === 'amendment') && (
+            <RecommendationFields item={item} onChange={change} />
+          )}
         </div>
       </div>
     </Panel>

@@ -14,7 +14,11 @@ import { fold } from '../prepared.ts'
 export type Item = ItemData & Partial<DeskData>
 
 /** A text, and the one that it is a change of. A motion's is shown whole. */
-export type ShownWords = Pick<Item, 'text' | 'original'> & Partial<Pick<Item, 'kind'>>
+export type ShownWords = Pick<Item, 'text' | 'original'> &
+  Partial<Pick<Item, 'kind'>> & {
+    /** An amendment's own words, where it is shown in a motion that has changed since. */
+    own?: Pick<Item, 'text' | 'original'>
+  }
 
 /** Applies an update of items or their order to the agenda. */
 export function takeItems(known: readonly Item[], data: AgendaData): readonly Item[] {

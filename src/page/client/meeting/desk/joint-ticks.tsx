@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { areWordsTooLong, maxWords } from '../../../../meeting/voting/words.ts'
+import { briefRecommendation } from '../../ballot/words.ts'
 import { Tick } from '../../forms/choice-fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import type { Draft } from '../../live/protocol.ts'
@@ -27,9 +28,20 @@ export function JointTicks({ state, terms, onChange }: TicksProps): JSX.Element 
           key={item.id}
           value={chosen.includes(item.id)}
           onChange={(isOn) => tick(item.id, isOn)}
-          label={<bdi>{nameOf(item)}</bdi>}
+          label={
+            <span>
+              <bdi>{nameOf(item)}</bdi>
+              {item.recommends && (
+                <>
+                  {' '}
+                  <bdi class="hint">{briefRecommendation(item)}</bdi>
+                </>
+              )}
+            </span>
+          }
         />
       ))}
+      {chosen.length === 0 && <p class="fault">{t('joint.empty')}</p>}
       {areWordsTooLong(terms) && <p class="fault">{t('fault.long', { max: maxWords })}</p>}
     </div>
   )

@@ -113,3 +113,15 @@ testRows(
     [{ ...choice, purpose: 'motion' }, [like({ type: 'newpoll' })]],
   ],
 )
+
+const advised = (id: number, recommends: string) => own(id, { recommends })
+
+testRows(
+  'what is recommended for rejection or referral starts outside a joint adoption, but not outside a choice',
+  (kind, ...items) => jointTerms(stateOf([item(1), ...items]), item(1), kind).items,
+  [
+    ['motion', advised(2, 'reject'), advised(3, 'accept'), advised(4, 'refer'), own(5), [3, 5]],
+    ['motion', advised(2, 'reject'), advised(3, 'refer'), []],
+    ['choice', advised(2, 'reject'), advised(3, 'accept'), [2, 3]],
+  ],
+)

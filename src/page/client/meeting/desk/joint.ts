@@ -87,6 +87,8 @@ export function withItems({ agenda, limits }: State, given: Draft, ids: number[]
   return { ...terms, answers, items: ids, ...jointWords({ kind: terms.kind, answers }, items) }
 }
 
+const isAdvisedAgainst = ({ recommends }: Item): boolean => recommends === 'reject' || recommends === 'refer'
+
 /** Null unless the item has several to take together, or to choose among. */
 export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'): Draft | null {
   const items = joinableItems(state, parent, kind)
@@ -104,6 +106,7 @@ export function jointTerms(state: State, parent: Item, kind: 'motion' | 'choice'
     kind === 'choice'
       ? { ...withKind(terms, kind, state.assembly?.rules), answers: [t('joint.none')] }
       : terms
-  const ids = items.map(({ id }) => id)
+  // Whoever follows a recommendation must not adopt what it advises against.
+  const ids = items.filter((one) => kind === 'choice' || !isAdvisedAgainst(one)).map(({ id }) => id)
   return withItems(state, asked, ids)
 }

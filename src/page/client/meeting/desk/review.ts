@@ -296,7 +296,8 @@ export function reviewed(
       ...(few && fewAgree && { fewAgree }),
     },
     proposed: proposedTerms(given, item, state),
-    fault: faultOf(listing, state.limits),
+    // Without a ticked item, there is nothing to ask.
+    fault: given.items?.length === 0 ? { type: 'question' } : faultOf(listing, state.limits),
     ...{ short, isUnopposed, asksEach, few, together },
     uncontested: mayBeTogether ? seats : 0,
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],

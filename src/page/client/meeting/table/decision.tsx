@@ -38,7 +38,7 @@ import { MajorityCheck } from '../desk/majority-check.tsx'
 export type TypedDecision = TypedMovers &
   TypedChange &
   Readonly<{
-    items?: number[]
+    items?: number[] | undefined
     question?: string
     correction?: string
     majority?: MajorityAnswer

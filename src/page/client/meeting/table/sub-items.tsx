@@ -14,12 +14,12 @@ import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { hasClauses, nextPartOf } from '../desk/order.ts'
 import { furtherWords, parentOfFurther } from './further.ts'
 
-/** The terms of one vote on those of the ticked sub-items that are still open; null if there are none. */
-export function tickedTerms(state: State, item: Item, ticked: readonly number[] = []): Draft | null {
-  if (ticked.length === 0) return null
+/** The terms of one vote on those of the ticked sub-items that are still open; null if all are decided. */
+export function tickedTerms(state: State, item: Item, ticked: readonly number[] | undefined): Draft | null {
+  if (!ticked) return null
   const ids = joinableItems(state, item).flatMap(({ id }) => (ticked.includes(id) ? id : []))
   const terms = jointAtTable(state, item)
-  return terms && ids.length > 0 ? withItems(state, terms, ids) : null
+  return terms && (ids.length > 0 || ticked.length === 0) ? withItems(state, terms, ids) : null
 }
 
 /** What was prepared as secret needs the desk. */
@@ -28,7 +28,12 @@ function jointAtTable(state: State, item: Item): Draft | null {
   return isSecretBallot(terms) ? null : terms
 }
 
-type TogetherProps = { state: State; item: Item; terms: Draft; onChange: (items: number[]) => void }
+type TogetherProps = {
+  state: State
+  item: Item
+  terms: Draft
+  onChange: (items: number[] | undefined) => void
+}
 
 export function TakeTogether({ state, item, terms, onChange }: TogetherProps): JSX.Element | null {
   const all = jointAtTable(state, item)?.items
@@ -39,7 +44,7 @@ export function TakeTogether({ state, item, terms, onChange }: TogetherProps): J
         type="button"
         class="link"
         aria-expanded={terms.items !== undefined}
-        onClick={() => onChange(terms.items ? [] : all)}
+        onClick={() => onChange(terms.items ? undefined : all)}
       >
         {ofDesk('do.together')}
       </button>

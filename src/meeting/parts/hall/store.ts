@@ -29,15 +29,16 @@ export const hallStore: PartStore<'hall'> = {
     }
     if ('mistaken' in write) return await undoCheckIn(tx, meeting, write)
     const { member, way, by } = write
-    const ended = await tx`
+    const ended = await tx<{ isOld: boolean | null }[]>`
       update plenum.check_in set went = clock_timestamp()
-      where meeting_id = ${meeting} and member_id = ${member} and went is null`
+      where meeting_id = ${meeting} and member_id = ${member} and went is null
+      returning came < (select silence_noted_at from plenum.assembly where meeting_id = ${meeting}) "isOld"`
     // After a change of the way the new stay begins exactly where the last one ends, so that both can be undone together.
     // An arrival has the time of its transaction, by which `displacedStore` finds the proxy that it has ended.
-    const came =
-      ended.count > 0
-        ? tx`(select max(went) from plenum.check_in where meeting_id = ${meeting} and member_id = ${member})`
-        : tx`now()`
+    // To renew a check-in from before six silent hours is an arrival.
+    const came = ended.some(({ isOld }) => !isOld)
+      ? tx`(select max(went) from plenum.check_in where meeting_id = ${meeting} and member_id = ${member})`
+      : tx`now()`
     const { count } = way
       ? await tx`
           insert into plenum.check_in (meeting_id, member_id, way, checked_by, came)

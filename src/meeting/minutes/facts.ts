@@ -146,6 +146,9 @@ export type Adjournment = {
   afterPoll?: number
 }
 
+/** Six hours or more without business. After them a chair has stated, at this time, that everybody had stayed. */
+export type Silence = Pick<Adjournment, 'at' | 'afterItem' | 'afterPoll'> & { by: string }
+
 /** How things stood when a poll ended. `text` is that of its item. */
 export type Standing = {
   roll: RollMark
@@ -388,6 +391,7 @@ export type MinutesFacts = {
   timedNotes?: MinutedNote[]
   /** Absent if the meeting had one sitting. */
   adjournments?: Adjournment[]
+  silences?: Silence[]
   circumstances?: Circumstances
   /** What officers did, and at which decisions it is told. */
   acts?: Act[]

@@ -1,4 +1,4 @@
-import type { Adjournment, MinutesFacts, MinutesPoll, Stay } from './facts.ts'
+import type { Adjournment, MinutesFacts, MinutesPoll, Silence, Stay } from './facts.ts'
 import { atPlace, heldOf } from './restated/held.ts'
 
 export const isPutAfter = ({ afterPoll = 0 }: Pick<Adjournment, 'afterPoll'>, poll: MinutesPoll): boolean =>
@@ -8,15 +8,24 @@ export const isPutAfter = ({ afterPoll = 0 }: Pick<Adjournment, 'afterPoll'>, po
 export const breakBefore = ({ adjournments }: MinutesFacts, poll: MinutesPoll): Adjournment | undefined =>
   adjournments?.findLast((one) => isPutAfter(one, poll))
 
+export type Pause = Adjournment | Silence
+
+/** Those with an adjournment and those without, in the order of their times. */
+export const pausesIn = ({ adjournments = [], silences = [] }: MinutesFacts): Pause[] =>
+  [...adjournments, ...silences].sort((one, other) => Date.parse(one.at) - Date.parse(other.at))
+
+export const pauseBefore = (facts: MinutesFacts, poll: MinutesPoll): Pause | undefined =>
+  pausesIn(facts).findLast((one) => isPutAfter(one, poll))
+
 /** The day of a poll's sitting, as YYYY-MM-DD; null unless the meeting sat on several. A day that an officer has given holds for all. */
 export function sittingDay(facts: MinutesFacts, poll: MinutesPoll): string | null {
   if (facts.typedUp || facts.restated?.hasDay) return null
   const first = heldOf(facts).day
-  const dayAfter = (one?: Adjournment): string =>
-    one?.resumed ? atPlace(facts)(one.resumed).slice(0, 10) : first
-  return facts.adjournments?.some((one) => dayAfter(one) !== first)
-    ? dayAfter(breakBefore(facts, poll))
-    : null
+  function dayAfter(one?: Pause): string {
+    const goesOn = one && ('by' in one ? one.at : one.resumed)
+    return goesOn ? atPlace(facts)(goesOn).slice(0, 10) : first
+  }
+  return pausesIn(facts).some((one) => dayAfter(one) !== first) ? dayAfter(pauseBefore(facts, poll)) : null
 }
 
 function endedBy(stay: Stay, { at, resumed = at }: Adjournment): Stay[] {

@@ -236,13 +236,27 @@ async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesF
   return timedNotes ? { timedNotes: bare(timedNotes) } : {}
 }
 
+/** SQL for the fields that say where a meeting stood at this time. */
+const reachedAt = (sql: ISql, meeting: number, time: string): PendingQuery<Row[]> => sql`
+  'afterItem', (select id from plenum.item where meeting_id = ${meeting} and started_at <= ${sql(time)}
+    order by started_at desc, position desc limit 1),
+  'afterPoll', (select max(id) from plenum.poll where meeting_id = ${meeting} and opened_at <= ${sql(time)})`
+
+async function readSilences(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'silences'>> {
+  const [{ silences }] = await sql<[Pick<MinutesFacts, 'silences'>]>`
+    select json_agg(json_strip_nulls(json_build_object('at', ${moment(sql, 'l.t')}, 'by', c."values" ->> 'by',
+      ${reachedAt(sql, meeting, 'l.t')})) order by l.id) silences
+    from plenum.line c join membership_meetingmessagelog l on l.meeting_id = c.meeting_id and l.id = c.line_id
+      join plenum.assembly y on y.meeting_id = c.meeting_id
+    where c.meeting_id = ${meeting} and c.code = 'statedStayed' and l.t > y.roll_fixed_at`
+  return silences ? { silences: bare(silences) } : {}
+}
+
 async function readAdjournments(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'adjournments'>> {
   const [{ adjournments }] = await sql<[Pick<MinutesFacts, 'adjournments'>]>`
     select json_agg(json_strip_nulls(json_build_object('at', ${moment(sql, 'j.adjourned_at')},
       'resumed', ${moment(sql, 'j.resumed_at')}, 'attendance', attendance, 'statedBy', stated_by,
-      'afterItem', (select id from plenum.item where meeting_id = j.meeting_id and started_at <= j.adjourned_at
-        order by started_at desc, position desc limit 1),
-      'afterPoll', (select max(id) from plenum.poll where meeting_id = j.meeting_id and opened_at <= j.adjourned_at)))
+      ${reachedAt(sql, meeting, 'j.adjourned_at')}))
       order by adjourned_at) adjournments
     from plenum.adjournment j where meeting_id = ${meeting}`
   return adjournments ? { adjournments: bare(adjournments) } : {}
@@ -500,6 +514,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readCircumstances(sql, id))),
     ...(await read(() => readTimedNotes(sql, id))),
     ...(await read(() => readAdjournments(sql, id))),
+    ...(await read(() => readSilences(sql, id))),
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },

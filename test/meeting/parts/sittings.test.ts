@@ -26,6 +26,8 @@ const carry = (item: number) => ({
   ...{ type: 'newpoll', kind: 'motion', question: titles[item - 1], minutes: 5, item, purpose: 'motion' },
   declared: { result: 'carried' },
 })
+const dayText = (moment: string): string =>
+  new Date(moment).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' })
 const decide = (item: number) => [{ type: 'goto', item }, carry(item)]
 
 /** Three of the six are a quorum, which lasts. On the first day four are there, and decide the first motion. */
@@ -105,8 +107,6 @@ test('the second day has its own attendance, quorum and date', async () => {
   )
   assert.match(await congress.read('.txt?form=short'), order)
   assert.match(await congress.read('.txt'), order)
-  const dayText = (moment: string) =>
-    new Date(moment).toLocaleDateString('en-GB', { dateStyle: 'long', timeZone: 'UTC' })
   const [ofFirst, ofSecond] = [
     await congress.read('.extract.json?item=1'),
     await congress.read('.extract.json?item=2'),
@@ -168,14 +168,39 @@ test('a chair who forgot to adjourn says so afterwards, and this morning’s arr
   for (const name of ['Cy', 'Di']) assert.match(full, new RegExp(`${name}\\W+yes\\W+${ended}`))
 })
 
-test('if everybody stayed, the chair is not asked again after a restart', async () => {
+test('undoing this morning’s check-in leaves yesterday’s', async () => {
+  const congress = await openCongress()
+  await congress.night()
+  await toldOf(congress.desk, 'silence')
+  await congress.give(inHall(cy), { type: 'checkin', user: cy, way: null, wasMistake: true })
+  await congress.give({ type: 'wasadjourned', yes: true })
+  const { attendance } = (await congress.finish()).file.facts
+  assert.deepEqual(
+    attendance.find(({ id }) => id === cy).stays.map(({ undone }) => undone?.by),
+    [undefined, 'Ada'],
+  )
+  assert.doesNotMatch(await congress.read('.extract.json?item=1'), /mistake/)
+})
+
+test('if everybody stayed, the chair is not asked again, and the minutes have the statement and the day', async () => {
   const congress = await openCongress()
   await congress.night()
   await toldOf(congress.desk, 'silence')
   await congress.give({ type: 'wasadjourned', yes: false })
   await congress.restart()
   await congress.give(decide(2))
-  assert.equal((await congress.finish()).file.facts.adjournments, undefined)
+  const { adjournments, silences, opened } = (await congress.finish()).file.facts
+  assert.equal(adjournments, undefined)
+  const statement = /Ada stated on .* that everybody had stayed/
+  for (const form of ['.txt', '.txt?form=short'])
+    assert.match(
+      await congress.read(form),
+      new RegExp(`We buy the Roof.*${statement.source}.*We buy the Boat`),
+    )
+  const ofFirst = await congress.read('.extract.json?item=1')
+  const ofSecond = await congress.read('.extract.json?item=2')
+  assert.ok(ofFirst.includes(`In the sitting of ${dayText(opened)}`) && !statement.test(ofFirst), ofFirst)
+  assert.match(ofSecond, new RegExp(`${statement.source}.*In the sitting of ${dayText(silences[0].at)}`))
 })
 
 test('a night counts although the server’s laptop was closed', async () => {

@@ -71,7 +71,7 @@ export function agenda(
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
       case 'break':
-        return breakBlocks(entry.adjournment, wording)
+        return breakBlocks(entry.pause, wording)
       case 'vote': {
         const { sentences, warnings } = warningReader(facts, wording).at(entry.vote)
         return [...voteBlocks(entry.vote, wording), ...lines(sentences), ...cautions(warnings)]

@@ -1,5 +1,5 @@
 import type { Census } from '../../assembly/data.ts'
-import type { Adjournment } from '../../minutes/facts.ts'
+import type { Pause } from '../../minutes/sittings.ts'
 import { isQuorate } from '../../voting/census.ts'
 import { capitalised } from '../warnings/sentences.ts'
 import { type Block, closing, lines } from './block.ts'
@@ -13,11 +13,14 @@ function attendanceText(census: Census, t: MinutesTexts): string {
 }
 
 /** A sitting on another day begins with that day as its heading. */
-export function breakBlocks(adjournment: Adjournment, { t, times }: Wording): Block[] {
-  const { at, statedBy, resumed, attendance } = adjournment
+export function breakBlocks(pause: Pause, { t, times }: Wording): Block[] {
+  const { at } = pause
+  const stamp = { day: times.date(at), time: times.short(at, at) }
+  if ('by' in pause) return closing([t('sitting.stayed', { ...stamp, by: pause.by })])
+  const { statedBy, resumed, attendance } = pause
   const isOvernight = resumed !== undefined && times.day(resumed) !== times.day(at) && !times.areOfTyping
   const when = times.areOfTyping ? 'never' : isOvernight ? 'day' : 'time'
-  const values = { when, day: times.date(at), time: times.short(at, at) }
+  const values = { when, ...stamp }
   const adjourned =
     statedBy === undefined ? t('sitting.adjourned', values) : t('sitting.stated', { ...values, by: statedBy })
   if (!resumed) return closing([adjourned])

@@ -8,7 +8,7 @@ import type {
   MinutesItem,
   Substitution,
 } from '../../minutes/facts.ts'
-import { isPutAfter } from '../../minutes/sittings.ts'
+import { isPutAfter, type Pause, pausesIn } from '../../minutes/sittings.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { isPutIn } from './joint.ts'
 import { substitutionsIn } from './substitutions.ts'
@@ -24,7 +24,7 @@ export type Entry =
   | Readonly<{ type: 'note'; item: MinutesItem | undefined; note: MinutedNote }>
   | Readonly<{ type: 'vote'; item: MinutesItem | undefined; vote: Vote }>
   | Readonly<{ type: 'substitution'; item: undefined; substitution: Substitution }>
-  | Readonly<{ type: 'break'; item: undefined; adjournment: Adjournment }>
+  | Readonly<{ type: 'break'; item: undefined; pause: Pause }>
 
 /** The polls' ids serve as the clock: what happened between two polls has a fraction. */
 type Timed = Readonly<{ time: number; entries: Entry[]; isSubItem?: boolean }>
@@ -91,10 +91,10 @@ type Interlude = Pick<Adjournment, 'afterItem' | 'afterPoll'> & { time: number; 
 /** The breaks and substitutions, in the order of their times. */
 const interludesOf = (facts: MinutesFacts): Interlude[] =>
   [
-    ...(facts.adjournments ?? []).map((adjournment): Interlude => ({
-      ...adjournment,
-      time: Date.parse(adjournment.at),
-      entry: { type: 'break', item: undefined, adjournment },
+    ...pausesIn(facts).map((pause): Interlude => ({
+      ...pause,
+      time: Date.parse(pause.at),
+      entry: { type: 'break', item: undefined, pause },
     })),
     ...substitutionsIn(facts).map((substitution): Interlude => ({
       ...substitution.replaces,

@@ -6,7 +6,7 @@ import { ancestorsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../../minutes/extract.ts'
 import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
-import { breakBefore } from '../../minutes/sittings.ts'
+import { breakBefore, pauseBefore } from '../../minutes/sittings.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { newestCode } from '../../minutes/versions.ts'
 import { asides, type Block, lines, type Printed } from '../minutes/block.ts'
@@ -80,8 +80,8 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
   const all = entriesOf(facts, wording.votes)
   const votes = votesAmong(all.filter(isChosen))
   // The head has the attendance of the first sitting, so a later decision brings that of its own.
-  const breaks = new Set(votes.map(({ poll }) => breakBefore(facts, poll)))
-  const entries = all.filter((one) => (one.type === 'break' ? breaks.has(one.adjournment) : isChosen(one)))
+  const breaks = new Set(votes.flatMap(({ poll }) => [breakBefore(facts, poll), pauseBefore(facts, poll)]))
+  const entries = all.filter((one) => (one.type === 'break' ? breaks.has(one.pause) : isChosen(one)))
   return [
     ...headBlocks(votes, wording),
     ...typed(facts.long?.text ?? ''),

@@ -233,7 +233,7 @@ export function itemBlocks(
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
       case 'break':
-        return breakBlocks(entry.adjournment, wording)
+        return breakBlocks(entry.pause, wording)
       case 'vote': {
         const isMarked = item !== undefined && lateAside(item, wording) !== ''
         return [

@@ -440,7 +440,7 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     await press(button(page, 'More'))
     await press(button(page, 'Round a table'))
     const yes = button(page, 'Yes: take attendance anew')
-    const why = page.getByText('Those who are here now make no quorum.')
+    const why = page.getByText(/^Nothing happened for six hours after/)
     await assertFits(page, 'was-adjourned-table', why, yes, button(page, 'No, everybody stayed'))
     await press(yes)
     await yes.waitFor({ state: 'detached' })

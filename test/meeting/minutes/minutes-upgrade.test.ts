@@ -17,6 +17,7 @@ test('a meeting that was begun on schema 23 gets minutes, which say what they do
   const chair = await connect(plenum, `/ws/meeting/11/${key}/0`, { protocols: ['plenum.v1'] })
   await chair.next('welcome')
   for (const command of [
+    { type: 'wasadjourned', yes: false },
     { type: 'newpoll', kind: 'motion', question: 'Adjourn?', minutes: 5, anyway: true },
     { type: 'vote', question: 'Adjourn?', vote: 0 },
     { type: 'endpoll' },

@@ -152,3 +152,27 @@ test('whatever is carried, reworded, let fall or annulled, a motion has just the
     assert.doesNotThrow(() => play(new Random(seed * 10_000 + n), seen), `assembly ${n}`)
   assert.deepEqual([...seen].sort(), ['carried after its rival', 'restored'])
 })
+
+const dues = (sum = 50, month = 'May') => `The fee is ${sum}. It is due in ${month}.`
+const refund = (not = '', one = 'eine') => `Der Bund erstattet ${not}ab dem 1. Januar ${one} Schulung.`
+const amending = (original) => (text) => ({ type: 'amend', item: 1, text, original })
+
+testMeetings(
+  'a sentence ends after a number that is no day',
+  [motion('Fee', { text: dues() }), [dues(60), dues(50, 'June')].map(amending(dues())), open],
+  [[hold(on(2), 0), edit(1, { text: dues(60) }), put(on(3)), 'done']],
+)
+
+const restoring = { type: 'reword', item: 3, original: refund('nicht '), text: refund('', 'keine') }
+testMeetings(
+  'the mover’s own sentence is a rewording, unless the amendment has fallen',
+  [
+    motion('Refund', { text: refund() }),
+    [refund('nicht '), refund('', 'keine')].map(amending(refund())),
+    [open, hold(on(2), 0), edit(1, { text: refund('nicht ') })],
+  ],
+  [
+    [restoring, 'done'],
+    [{ type: 'fall', item: 3 }, restoring, 'noItem'],
+  ],
+)

@@ -4,17 +4,16 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
-import { changeItem, itemOf, noItem, type Patch } from './items.ts'
-import { againstPresent, isOvertaken, presentText } from './standing/clashes.ts'
-import { sentencesIn } from './standing/sentences.ts'
+import { changeItem, isOn, itemOf, noItem, type Patch } from './items.ts'
+import { againstPresent, isOvertaken, presentText, wholeSentencesOf } from './standing/clashes.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
 
 /** Whether a text strikes or changes a sentence that the amendment leaves alone, or brings more sentences than it does. */
 function goesBeyond(amendment: Item, present: string, text: string): boolean {
-  const had = sentencesIn(present)
-  const moved = sentencesIn(againstPresent(present, amendment))
-  const worded = sentencesIn(text)
+  const had = wholeSentencesOf(present)
+  const moved = wholeSentencesOf(againstPresent(present, amendment))
+  const worded = wholeSentencesOf(text)
   const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
   return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
 }
@@ -46,7 +45,7 @@ export function settleOvertaken(
 ): { agenda: Agenda; lines: SystemLine[] } | Rejection {
   const amendment = itemOf(agenda, command.item)
   const motion = itemOf(agenda, amendedMotion(amendment))
-  if (!amendment || !motion) return noItem
+  if (!amendment || !motion || !isOn(amendment)) return noItem
   if (!isOvertaken(presentText(agenda, motion), amendment)) return refuse('notOvertaken')
   const patch =
     command.type === 'fall'

@@ -16,7 +16,7 @@ type AgendaItem = TreeItem & {
 }
 
 /** A letter, a day's number or consonants alone, as in "z. B.", "1. Januar" and "bzw.". */
-const abbreviation = /(?:^|[^\p{L}\d])(?:\p{L}|\d{1,2}|[b-df-hj-np-tv-xz]+)$/iu
+const abbreviation = /(?:^|[^\p{L}\d])(?:\p{L}|[12]?\d|3[01]|[b-df-hj-np-tv-xz]+)$/iu
 
 /** Sentences, and the signs and spaces between them. Where an end is in doubt there is none, so that more amendments compete. */
 function sentencesOf(text: string): string[] {
@@ -44,6 +44,9 @@ function sentenceEdits(before: string, after: string): Edit[] {
   return edits
 }
 
+export const wholeSentencesOf = (text: string): string[] =>
+  sentencesOf(text).filter((one) => /[^.!?\s]/.test(one))
+
 const known = new WeakMap<Amendment, readonly string[]>()
 
 /** The sentences that an amendment changes or strikes. */
@@ -51,9 +54,7 @@ function sentencesChangedBy(amendment: Amendment): readonly string[] {
   const { original = '', text } = amendment
   const sentences =
     known.get(amendment) ??
-    sentenceEdits(original, text)
-      .flatMap(({ from, to }) => sentencesOf(original.slice(from, to)))
-      .filter((one) => /[^.!?\s]/.test(one))
+    sentenceEdits(original, text).flatMap(({ from, to }) => wholeSentencesOf(original.slice(from, to)))
   known.set(amendment, sentences)
   return sentences
 }

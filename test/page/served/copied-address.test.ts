@@ -111,8 +111,15 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     const club = await openAssociation(t, ['-rate', '0'])
     const [ada] = await club.addMembers([{ name: 'Ada Müller', email: 'ada@example.org' }, { name: 'Bo Ek' }])
     await makeLongVote(club, { chair: ada })
+    const coming = []
+    while (coming.length < 7) coming.push(await club.schedule(ada))
+    for (const id of coming) await club.ok('GET', `/meetings/${id}/invitations/links.csv`)
     const home = await homeOf(club, ada)
     const page = await openPage(t, browser, club.plenum, home, { mayComplain, viewport: smallPhone })
+    const headerSizes = []
+    page.on('response', (answer) =>
+      headerSizes.push(answer.headersArray().then((all) => JSON.stringify(all).length)),
+    )
     async function forget(name: string): Promise<void> {
       assert.equal((await keptKeys(page)).length, 2)
       await button(page, 'Forget me on this device').scrollIntoViewIfNeeded()
@@ -126,6 +133,10 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await radio(page, 'Yes').waitFor()
     await page.goBack()
     await forget('forget-home')
+    await page.goto(`${club.origin}/join/${coming.at(-1)}/${(await club.keys(coming.at(-1))).get(ada)}`)
+    await page.goto(club.origin + home)
+    await forget('forget-last')
+    assert.ok(Math.max(...(await Promise.all(headerSizes))) < 4096, 'nginx would answer 502')
 
     await press(button(page, 'Read and vote'))
     await press(radio(page, 'Yes'))
@@ -147,7 +158,7 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await press(button(page, 'Leave the meeting'))
     await button(page, 'Copy my own link').waitFor()
     await lookAt(page, 'own-device-leaving')
-    await press(page.getByRole('dialog').getByRole('button', { name: /^Leave/ }))
+    await press(button(page.getByRole('dialog'), /^Leave/))
     await assertInSight(button(page, 'Enter again'), button(page, 'Copy my own link'))
     await lookAt(page, 'own-device-left')
     await press(button(page, 'Forget me on this device'))

@@ -31,6 +31,9 @@ export async function serveSignOut(
   return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'notSignedOut', t), config, t))
 }
 
+/** nginx takes 4 KB of headers, and deleting one meeting's cookies needs a fifth of that. */
+const forgottenAtOnce = 3
+
 /** Deletes the cookies of the page and of its meetings. The page's address then asks for the link. */
 export function serveForgetting(
   c: Context,
@@ -38,8 +41,14 @@ export function serveForgetting(
   shown: string,
   entries: readonly Entry[],
 ): Response {
+  const query = new URL(c.req.url).searchParams
+  const from = Number(query.get('forgotten'))
+  const next = from + forgottenAtOnce
+  for (const { meeting, key } of entries.slice(from, next)) forgetMeetingKey(c, config.url, meeting, key)
+  query.set('forgotten', String(next))
+  if (next < entries.length)
+    return c.body(null, 307, { ...privateHeaders, location: `./join?${query.toString()}` })
   forgetKey(c, config.url)
-  for (const { meeting, key } of entries) forgetMeetingKey(c, config.url, meeting, key)
   return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(shown)}` })
 }
 

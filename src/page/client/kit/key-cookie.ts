@@ -20,10 +20,10 @@ export async function askAboutCookie(
 }
 
 /** Deletes the cookies of the meeting's key in `address` and of any member's page, and shows that they are gone. */
-export async function forgetDevice(address: string): Promise<void> {
-  const invitation = address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1')
-  // Beside pgeu-system there is no member's page, and the proxy may not know that address.
-  await request(invitation, { headers: { 'plenum-cookie': 'delete' } }).catch(() => null)
+export async function forgetDevice(address: string, { isBesideSite = false } = {}): Promise<void> {
   await askAboutCookie(address, 'delete')
+  // Beside pgeu-system there is no member's page, and the proxy may not know that address.
+  if (!isBesideSite)
+    await askAboutCookie(address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1'), 'delete')
   location.reload()
 }

@@ -51,7 +51,7 @@ export function OwnDevice(): JSX.Element | null {
   async function forget(): Promise<void> {
     if (!isArmed) return
     client.leave()
-    await forgetDevice(withKey(pagePath))
+    await forgetDevice(withKey(pagePath), { isBesideSite })
   }
   if (!hasHandle()) return null
   return (

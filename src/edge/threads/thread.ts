@@ -19,15 +19,15 @@ function heapLimits(): WorkerOptions {
   return { resourceLimits: { maxOldGenerationSizeMb, maxYoungGenerationSizeMb: 12 } }
 }
 
-let threads = 0
+let jobs = 0
 
 /**
  * By itself V8 lets the heap of a thread that counts grow to four times what it holds. Its flag is the whole process's, and
- * costs a busy room a tenth more CPU, so it is set only while there are threads.
+ * costs a busy room a tenth more CPU, so it is set only while a thread works.
  */
-function countThreads(change: 1 | -1): void {
-  threads += change
-  if (!('Deno' in globalThis)) setFlagsFromString(`--heap-growing-percent=${threads > 0 ? 25 : 0}`)
+function countJobs(change: 1 | -1): void {
+  jobs += change
+  if (!('Deno' in globalThis)) setFlagsFromString(`--heap-growing-percent=${jobs > 0 ? 25 : 0}`)
 }
 
 /** Runs a program with `require`, which Deno lacks. Given the program itself, Node would parse it twice, to see if it is a module. */
@@ -61,15 +61,16 @@ export class Thread<Theirs extends Offer> {
     this.#running ??= this.#start()
     this.#running.worker.ref()
     this.#users++
+    countJobs(1)
     try {
       return await work(this.#running.channel)
     } finally {
+      countJobs(-1)
       if (--this.#users === 0) this.#rest()
     }
   }
 
   #start(): Running<Theirs> {
-    countThreads(1)
     const worker = new Worker(starter, { eval: true, workerData: this.#script(), ...heapLimits() })
     const running = { worker, channel: new Channel<Theirs>(worker, this.#own) }
     worker.on('error', (error: Error) => this.#end(running, error.message))
@@ -87,7 +88,6 @@ export class Thread<Theirs extends Offer> {
   #end(running: Running<Theirs>, cause: string): void {
     if (this.#running !== running) return
     this.#running = null
-    countThreads(-1)
     running.channel.close(Object.assign(new Error(`a thread has ended: ${cause}`), { code: threadEndedCode }))
     void running.worker.terminate()
   }

@@ -23,11 +23,11 @@ const wordsAsEntered = ({ original, text, title }: Item): string => (original ??
 
 /** Null if one of its amendments is no whole text, or two have changed the same words. */
 function amendedText(agenda: Agenda, announced: string, is: Item): string | null {
-  // An amendment does not excuse what was rewritten before it.
-  if (foldText(wordsAsEntered(is)) !== foldText(announced)) return announced
   const inOrder = carriedAmendments(agenda, is).toSorted(
     (one, other) => (one.decidedBy ?? 0) - (other.decidedBy ?? 0),
   )
+  // An amendment does not excuse what was rewritten before it.
+  if (inOrder.length === 0 || foldText(wordsAsEntered(is)) !== foldText(announced)) return announced
   const { text, toWord } = workIn({ title: is.title, text: announced }, inOrder)
   return toWord.length === 0 ? text : null
 }

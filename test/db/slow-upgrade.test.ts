@@ -36,9 +36,8 @@ test('check does not upgrade the tables under a server that is running', async (
     db.url,
     (tx) => tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.lease})`,
   )
-  const { code, stdout } = await runPlenum(['check', '-origin', '*', '-dburl', url]).finally(() =>
-    server.rollback(),
-  )
+  const { code, stdout } = await runPlenum(['check', '-origin', '*', '-dburl', url])
+  await server.rollback()
   assert.deepEqual([code, await steps()], [0, before])
   assert.match(stdout, /not checked while an older version serves/)
 })

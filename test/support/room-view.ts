@@ -42,7 +42,7 @@ async function loadView({ db: { sql } }: Association, live: Meeting): Promise<Me
 /** All that another node would be sent of a view, less what only counts the room's own steps or goes by its clock. */
 function comparable(view: Meeting): unknown {
   const json = JSON.stringify(meetingCodec.view(view, 0), (key, value) =>
-    ['revision', 'told', 'activeAgoMs'].includes(key) ? undefined : value,
+    ['revision', 'told', 'lastCommon', 'activeAgoMs'].includes(key) ? undefined : value,
   )
   return JSON.parse(json)
 }

@@ -96,7 +96,7 @@ async function play(place: number): Promise<void> {
   assert.equal(status, 0, texts.join('\n'))
   const { text: proofs } = await vote.minutes('election.proofs.json')
   const verdict = await verifyArchive(await people.archive(), { ...nothingKept, proofs })
-  const encrypted = opened.length < 5 ? opened.length : 0
+  const encrypted = byPost.length < 5 ? opened.length : 0
   assert.equal(verdict.counted.ballots, online.length + encrypted)
   if (encrypted > 0)
     assert.deepEqual(json.facts.polls[0].totals.post, {

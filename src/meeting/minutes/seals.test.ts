@@ -7,7 +7,7 @@ import { createCluster } from '../../../test/support/database.ts'
 import { parseDatabaseUrl } from '../../db/conninfo.ts'
 import { openPool } from '../../db/pool.ts'
 import { migrate } from '../../db/schema.ts'
-import { meetingSchema } from '../schema.ts'
+import { doors } from '../../doors.ts'
 import { readSeals, type Sealed, sealRecord } from '../store/seals.ts'
 
 let pg: Postgres
@@ -18,7 +18,10 @@ before(async () => {
   const options = parseDatabaseUrl(pg.url('postgres'), {}, { osUser: '', home: '', readFile: () => null })
   sql = openPool(options, { max: 2, timezone: 'Europe/Paris' })
   await sql.unsafe(pgeuSchema)
-  await migrate(sql, [meetingSchema.migrations])
+  await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
 })
 
 after(async () => {

@@ -1,7 +1,8 @@
-// What the handles of keys need from the association's tables: when a pass ends, and how a member gets their link back.
+// What the handles of keys need from the association's tables: when a pass ends, which keys are one member's, and how a member gets their link back.
 import type { Context, MiddlewareHandler } from 'hono'
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { findSecondsLeft, isPass } from '../access/find-caller.ts'
+import { maxForgotten, type MeetingKey } from '../edge/handles/forgetting.ts'
 import { handlesForKeys } from '../edge/handles/handles.ts'
 import type { KeyPlace } from '../edge/handles/places.ts'
 import { privateHeaders } from '../edge/html/document.ts'
@@ -52,6 +53,13 @@ function listWaysIn(
   return items.length > 0 ? markup`<ul>\n${items}</ul>\n` : null
 }
 
+/** The keys whose cookies a member's browser is most likely to have: those of unfinished meetings, and then the newest. */
+export const readKeysToForget = (sql: ISql, member: PendingQuery<Row[]>): Promise<MeetingKey[]> => sql<
+  MeetingKey[]
+>`
+  select meeting_id::text meeting, key from membership_membermeetingkey join membership_meeting m on m.id = meeting_id
+  where member_id = (${member}) order by m.state > 1, m.id desc limit ${maxForgotten}`
+
 /** The middleware that a door puts before its routes with a key. */
 export function keyHandles(sql: ISql, publicUrl: string | null): MiddlewareHandler {
   async function askForLink(c: Context, { meeting, root }: KeyPlace): Promise<Response> {
@@ -68,5 +76,12 @@ export function keyHandles(sql: ISql, publicUrl: string | null): MiddlewareHandl
   const secondsLeft = async ({ shown, meeting }: KeyPlace): Promise<number | null> =>
     meeting === null || isPass(shown) ? await findSecondsLeft(sql, shown).catch(() => unknownSeconds) : null
 
-  return handlesForKeys({ publicUrl, askForLink, secondsLeft })
+  // Without the database, at least the cookie of this address goes.
+  const keysOfOwner = ({ shown, meeting }: KeyPlace): Promise<MeetingKey[]> =>
+    readKeysToForget(
+      sql,
+      sql`select member_id from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${shown} limit 1`,
+    ).catch(() => [])
+
+  return handlesForKeys({ publicUrl, askForLink, secondsLeft, keysOfOwner })
 }

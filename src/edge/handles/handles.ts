@@ -4,25 +4,18 @@ import { privateHeaders } from '../html/document.ts'
 import { isBrowser, isNavigation, refuseRequest } from '../http/notice.ts'
 import { isFromOwnPage } from '../http/own-page.ts'
 import { isSame } from '../tokens/secret.ts'
+import { forgetMember, type MeetingKey } from './forgetting.ts'
 import { addFormTokens, tokenField } from './form-tokens.ts'
-import {
-  deleteKey,
-  formTokenOf,
-  handleOf,
-  isHandle,
-  keyBehind,
-  keysSent,
-  provenKind,
-  sendProbes,
-  storeKey,
-} from './key-cookie.ts'
-import { addressWith, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
+import { formTokenOf, handleOf, isHandle, keyBehind, provenKind, sendProbes, storeKey } from './key-cookie.ts'
+import { addressWith, belowPrefix, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
 
 export type HandleDeps = Readonly<{
   /** Its path is the prefix of a proxy. */
   publicUrl: string | null
   /** How long a pass still counts, or null for a key that has no end. */
   secondsLeft: (place: KeyPlace) => Promise<number | null>
+  /** The keys of the member whose key is in this place. */
+  keysOfOwner: (place: KeyPlace) => Promise<readonly MeetingKey[]>
   /** Answers a handle that has come without its cookie. */
   askForLink: (c: Context, place: KeyPlace) => Promise<Response>
 }>
@@ -35,7 +28,7 @@ const maxSeconds = 400 * 86_400
 /** In the query of a key's address, once the probes have been sent. */
 const probedField = 'probed'
 
-/** A page asks with it for its key, or for the cookie's end. Another origin would need a preflight request, which nothing answers. */
+/** A page asks with it for its key, or for the end of its member's cookies. Another origin would need a preflight request, which nothing answers. */
 const cookieHeader = 'plenum-cookie'
 
 /** They are the same bytes for everybody, which `plenum verify --page` checks. */
@@ -45,31 +38,6 @@ const isReading = ({ req }: Context): boolean => req.method === 'GET' || req.met
 const isSocket = ({ req }: Context): boolean => req.path.startsWith('/ws/')
 const queryOf = (c: Context): URLSearchParams => new URL(c.req.url).searchParams
 const redirect = (c: Context, location: string): Response => c.body(null, 303, { ...headers, location })
-
-function belowPrefix(publicUrl: string | null, path: string): string {
-  return publicUrl === null ? path : new URL(publicUrl + path).pathname
-}
-
-const pathsOf = (publicUrl: string | null, { meeting }: Pick<KeyPlace, 'meeting'>, key: string): string[] =>
-  cookiePaths(meeting, handleOf(key)).map((path) => belowPrefix(publicUrl, path))
-
-/** Deletes the cookie of the key or handle in the request's address. */
-export function forgetKey(c: Context, publicUrl: string | null): void {
-  const place = findKeyPlace(c)
-  if (!place) return
-  const key = keyBehind(c, place.shown)
-  deleteKey(c, key, pathsOf(publicUrl, place, key))
-}
-
-export function forgetMeetingKey(c: Context, publicUrl: string | null, meeting: number, key: string): void {
-  deleteKey(c, key, pathsOf(publicUrl, { meeting: String(meeting) }, key))
-}
-
-/** A member's page fetches the keys of all their meetings, so it goes too. Its cookies come only below /join. */
-function forgetDevice(c: Context, publicUrl: string | null): void {
-  forgetKey(c, publicUrl)
-  for (const key of keysSent(c)) deleteKey(c, key, pathsOf(publicUrl, { meeting: null }, key))
-}
 
 /** Leads a browser from a key to its handle, once it has shown that it keeps cookies. Any other stays at the key. */
 async function exchange(c: Context, next: Next, place: KeyPlace, deps: HandleDeps): Promise<Response | void> {
@@ -86,7 +54,7 @@ async function exchange(c: Context, next: Next, place: KeyPlace, deps: HandleDep
   const maxAge = Math.min((await secondsLeft(place)) ?? maxSeconds, maxSeconds)
   // A pass that has ended lets nobody in, and its route says why.
   if (maxAge <= 0) return await next()
-  storeKey(c, key, { kind, paths: pathsOf(publicUrl, place, key), maxAge })
+  storeKey(c, key, { kind, paths: cookiePaths(publicUrl, place.meeting, key), maxAge })
   query.delete(probedField)
   return redirect(c, addressWith(c, place, handleOf(key), query))
 }
@@ -112,16 +80,18 @@ async function serveHandle(
   c.res = addFormTokens(c.res, token, new URL(c.req.url).search)
 }
 
+async function serveDeletion(c: Context, place: KeyPlace, deps: HandleDeps): Promise<Response> {
+  const nextStep = forgetMember(c, deps.publicUrl, await deps.keysOfOwner(place))
+  return nextStep ?? c.text('the cookies are deleted\n', 200, headers)
+}
+
 /** Stands before every route whose address has a key. Those routes read it with `keyOf` or `keyBehind`. */
 export function handlesForKeys(deps: HandleDeps): MiddlewareHandler {
   return function handles(c, next) {
     const place = findKeyPlace(c)
     if (!place) return next()
     if (isHandle(place.shown)) return serveHandle(c, next, place, deps)
-    if (c.req.header(cookieHeader) === 'delete') {
-      forgetDevice(c, deps.publicUrl)
-      return Promise.resolve(c.text('the cookie is deleted\n', 200, headers))
-    }
+    if (c.req.header(cookieHeader) === 'delete') return serveDeletion(c, place, deps)
     const isEntrance = isReading(c) && isBrowser(c) && /^[\w-]{54}$/.test(place.shown)
     return isEntrance && !isSocket(c) ? exchange(c, next, place, deps) : next()
   }

@@ -1,5 +1,6 @@
 // The two places in an address that hold a key: /meeting/ID/KEY and its twins, and the member page's /join?list=KEY.
 import type { Context } from 'hono'
+import { handleOf } from './key-cookie.ts'
 
 /** Paths are below the server's root. */
 export type KeyPlace = Readonly<{
@@ -23,9 +24,18 @@ export function findKeyPlace(c: Context): KeyPlace | null {
   return { shown, meeting, area, root: `./${'../'.repeat(path.split('/').length - 2)}` }
 }
 
-/** Where a browser sends the cookie of a handle. Neither a websocket nor the ballot box is among them. */
-export const cookiePaths = (meeting: string | null, handle: string): string[] =>
-  meeting === null ? ['/join', '/sign-in'] : [`/meeting/${meeting}/${handle}`, `/join/${meeting}/${handle}`]
+/** The path of `publicUrl` is the prefix of a proxy. */
+export function belowPrefix(publicUrl: string | null, path: string): string {
+  return publicUrl === null ? path : new URL(publicUrl + path).pathname
+}
+
+/** Where a browser sends the cookie of a key. Neither a websocket nor the ballot box is among them. */
+export function cookiePaths(publicUrl: string | null, meeting: string | null, key: string): string[] {
+  const handle = handleOf(key)
+  const paths =
+    meeting === null ? ['/join', '/sign-in'] : [`/meeting/${meeting}/${handle}`, `/join/${meeting}/${handle}`]
+  return paths.map((path) => belowPrefix(publicUrl, path))
+}
 
 /** The request's address, relative to itself, with `other` in the key's place and `query` as its query. */
 export function addressWith(c: Context, place: KeyPlace, other: string, query: URLSearchParams): string {

@@ -152,6 +152,31 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await forget('forget-desk')
   })
 
+  test('forgetting reaches all of the member’s meetings, the finished ones too, and nobody else’s', async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const [ada, bo] = await club.addMembers([
+      { name: 'Ada Müller', email: 'ada@example.org' },
+      { name: 'Bo Ek' },
+    ])
+    const [past, vote] = [await makeLongVote(club, { chair: ada }), await makeLongVote(club, { chair: ada })]
+    await past.end()
+    const coming = []
+    while (coming.length < 7) coming.push(await club.schedule(ada))
+    const invitationOf = async (id: number) => `/join/${id}/${(await club.keys(id)).get(ada)}`
+    const others = [`${await past.pathOf(ada)}/minutes`, ...(await Promise.all(coming.map(invitationOf)))]
+    const bosLink = `${await vote.pathOf(bo)}/vote`
+    const page = await openPage(t, browser, club.plenum, bosLink, { mayComplain })
+    const bosKeys = await keptKeys(page)
+    await vote.cast(ada, 0)
+    for (const path of [`${await vote.pathOf(ada)}/vote`, await homeOf(club, ada)]) {
+      for (const one of [...others, path]) await page.goto(club.origin + one)
+      assert.equal((await keptKeys(page)).length, 10)
+      await scrollAndPress(button(page, 'Forget me on this device'))
+      await assertInSight(askForLink(page))
+      assert.deepEqual(await keptKeys(page), bosKeys)
+    }
+  })
+
   test('a meeting without rules offers the same on leaving it', async (t) => {
     const meeting = await createMeetingFixture(served.sql, served.plenum, 1)
     const page = await visit(t, browser, served.plenum, meeting, 0, { mayComplain })

@@ -129,7 +129,7 @@ export async function serveHome(c: Context, deps: ApiDeps, shown: string): Promi
   const action = c.req.method === 'POST' ? c.req.query('to') : undefined
   if (action === 'out') return await serveSignOut(c, deps, secret, t)
   if (!owner) return await serveEndedHome(c, deps, secret, t)
-  if (action === 'forget') return serveForgetting(c, deps, shown, await readEntries(sql, owner.id))
+  if (action === 'forget') return await serveForgetting(c, deps, shown, owner.id)
   if (action === 'disconnect') return await serveDisconnection(c, deps, owner.id, t)
   if (c.req.query('data') !== undefined)
     return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)

@@ -1,11 +1,11 @@
 // The ways in which a member's page ends: by signing out, by being forgotten on a device, by disconnecting its account, or by expiring.
 import type { Context } from 'hono'
-import { forgetKey, forgetMeetingKey } from '../../../edge/handles/handles.ts'
+import { forgetKey, forgetMember } from '../../../edge/handles/forgetting.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
+import { readKeysToForget } from '../../../secretariat/handles.ts'
 import type { InvitationTexts } from '../../invitations/notice.ts'
-import type { Entry } from '../../invitations/own-links.ts'
 import { disconnectOwnAccount } from '../../sign-in/connections.ts'
 import { findSignedInMember, signOut } from '../../sign-in/sign-out.ts'
 import type { ApiDeps } from '../api.ts'
@@ -31,25 +31,17 @@ export async function serveSignOut(
   return showPage(c, t, 200, withSignIn(noticePage(isDone ? 'signedOut' : 'notSignedOut', t), config, t))
 }
 
-/** nginx takes 4 KB of headers, and deleting one meeting's cookies needs a fifth of that. */
-const forgottenAtOnce = 3
-
-/** Deletes the cookies of the page and of its meetings. The page's address then asks for the link. */
-export function serveForgetting(
+/** Deletes the cookies of the page and of its member's meetings. The page's address then asks for the link. */
+export async function serveForgetting(
   c: Context,
-  { config }: ApiDeps,
+  { sql, config }: ApiDeps,
   shown: string,
-  entries: readonly Entry[],
-): Response {
-  const query = new URL(c.req.url).searchParams
-  const from = Number(query.get('forgotten'))
-  const next = from + forgottenAtOnce
-  for (const { meeting, key } of entries.slice(from, next)) forgetMeetingKey(c, config.url, meeting, key)
-  query.set('forgotten', String(next))
-  if (next < entries.length)
-    return c.body(null, 307, { ...privateHeaders, location: `./join?${query.toString()}` })
-  forgetKey(c, config.url)
-  return c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(shown)}` })
+  member: number,
+): Promise<Response> {
+  const nextStep = forgetMember(c, config.url, await readKeysToForget(sql, sql`${member}::int`))
+  return (
+    nextStep ?? c.body(null, 303, { ...privateHeaders, location: `./join?list=${encodeURIComponent(shown)}` })
+  )
 }
 
 export async function serveDisconnection(

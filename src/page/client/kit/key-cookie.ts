@@ -3,7 +3,7 @@ import { pause, request } from './request.ts'
 const againMs = 2000
 
 /**
- * Reads the key behind the handle in `address`, or deletes the cookie of the key in it. Returns null if there is no cookie to read.
+ * Reads the key behind the handle in `address`, or deletes the cookies of the member whose key is in it. Returns null if there is no cookie to read.
  * It asks until Plenum itself has answered, since a proxy may answer in its place, with a page.
  */
 export async function askAboutCookie(
@@ -19,11 +19,10 @@ export async function askAboutCookie(
   }
 }
 
-/** Deletes the cookies of the meeting's key in `address` and of any member's page, and shows that they are gone. */
+/** Deletes the cookies of the member whose key is in `address`, and shows that they are gone. */
 export async function forgetDevice(address: string, { isBesideSite = false } = {}): Promise<void> {
-  await askAboutCookie(address, 'delete')
-  // Beside pgeu-system there is no member's page, and the proxy may not know that address.
-  if (!isBesideSite)
-    await askAboutCookie(address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1'), 'delete')
+  // The cookie of a member's page comes only below /join. Beside pgeu-system there is none, and the proxy may not know that address.
+  const belowJoin = address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1')
+  await askAboutCookie(isBesideSite ? address : belowJoin, 'delete')
   location.reload()
 }

@@ -21,23 +21,22 @@ const mainRow = 'meetings'
 
 const serverNumber = randomInt(2 ** 31)
 
+/** SQL for a table of this database's advisory locks that have two keys. */
+const advisoryLocks = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select pid, classid, objid, classid = ${lockSpace} and objid = ${locks.lease} as is_lease from pg_locks
+  where locktype = 'advisory' and objsubid = 2 and database = (select oid from pg_database where datname = current_database()))`
+
 /** Whether the database's locks show this server, and neither another node nor a standby, which also answers requests. */
 export async function isOnlyServer(sql: ISql): Promise<boolean> {
   const alone = await sql`
-    select from pg_locks
-    where locktype = 'advisory' and objsubid = 2 and database = (select oid from pg_database where datname = current_database())
-      and (classid = ${serverLockSpace} or (classid = ${lockSpace} and objid = ${locks.lease}))
+    select from ${advisoryLocks(sql)} l where classid = ${serverLockSpace} or is_lease
     having count(distinct pid) = 1 and bool_or(classid = ${serverLockSpace} and objid = ${serverNumber})`
   return alone.count > 0
 }
 
 /** Whether any server serves from this database. */
 export async function isServed(sql: ISql): Promise<boolean> {
-  const held = await sql`
-    select from pg_locks
-    where locktype = 'advisory' and objsubid = 2 and database = (select oid from pg_database where datname = current_database())
-      and classid = ${lockSpace} and objid = ${locks.lease}`
-  return held.count > 0
+  return (await sql`select from ${advisoryLocks(sql)} l where is_lease`).count > 0
 }
 
 export type LeaseEvents = {

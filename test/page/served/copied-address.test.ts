@@ -18,6 +18,7 @@ import { createMeetingFixture } from '../../support/meeting-fixture.ts'
 import { putSecretMotion, said, stageAssembly, tab } from '../../support/member-page.ts'
 import { give } from '../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../support/preparing.ts'
+import { openGithub } from '../../support/providers.ts'
 import { until } from '../../support/until.ts'
 
 const windowOf = (page: Page): Window => ({
@@ -177,6 +178,25 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     }
   })
 
+  test('signing out on the member’s page forgets a vote whose link stays valid', async (t) => {
+    const github = await openGithub(t)
+    const club = await openAssociation(t, github.flags)
+    await club.ok('PUT', '/association', { name: 'Kite', language: 'en', zone: 'UTC', organiser: 'Olga' })
+    const [chair] = await club.addMembers([{ name: 'Bo Ek' }, { name: 'Ada', account: 'ada' }])
+    const vote = await makeLongVote(club, { chair })
+    await club.ok('GET', `/meetings/${vote.id}/invitations/links.csv`)
+    const page = await openPage(t, browser, club.plenum, '/', { otherHost: new URL(github.url).host })
+    await press(page.getByRole('link', { name: 'Sign in with GitHub' }))
+    await page.getByLabel('User name').fill('ada')
+    await press(button(page, 'Go on'))
+    await press(button(page, 'Read and vote'))
+    await radio(page, 'Yes').waitFor()
+    await page.goBack()
+    await scrollAndPress(button(page, 'Sign out'))
+    await page.getByText('You have signed out').waitFor()
+    assert.deepEqual(await keptKeys(page), [])
+  })
+
   test('a meeting without rules offers the same on leaving it', async (t) => {
     const meeting = await createMeetingFixture(served.sql, served.plenum, 1)
     const page = await visit(t, browser, served.plenum, meeting, 0, { mayComplain })
@@ -190,7 +210,7 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await assertInSight(askForLink(page))
   })
 
-  test('has a handle below a proxy’s prefix too, where forms work and Done deletes the cookie', async (t) => {
+  test('has a handle below a proxy’s prefix too, where forms work and Done deletes the cookies', async (t) => {
     const port = await freePort()
     const [listen, base] = [`127.0.0.1:${port}`, `http://127.0.0.1:${port}/club`]
     const club = await openAssociation(t, ['-publicurl', base])
@@ -224,6 +244,6 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     await press(button(page, 'Send my vote'))
     await press(button(page, /^Done/))
     await page.waitForURL(`${base}/join`)
-    assert.deepEqual(await keptKeys(page), [home.slice(-54)])
+    assert.deepEqual(await keptKeys(page), [])
   })
 })

@@ -1,6 +1,7 @@
 // The ways in which a member's page ends: by signing out, by being forgotten on a device, by disconnecting its account, or by expiring.
 import type { Context } from 'hono'
 import { forgetKey, forgetMember } from '../../../edge/handles/forgetting.ts'
+import { keysSent } from '../../../edge/handles/key-cookie.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
@@ -21,10 +22,17 @@ export async function serveSignOut(
   secret: string,
   t: InvitationTexts,
 ): Promise<Response> {
+  const member = await findSignedInMember(sql, secret)
+  // Links that were mailed or printed stay valid, so their cookies have to go. A program has none.
+  const hasCookies = member !== null && keysSent(c).length > 0
+  const nextStep = forgetMember(
+    c,
+    config.url,
+    hasCookies ? await readKeysToForget(sql, sql`${member}::int`) : [],
+  )
+  if (nextStep) return nextStep
   // A made-up pass must not cost the lock of the list.
-  const isDone =
-    (await findSignedInMember(sql, secret)) !== null && (await transaction((tx) => signOut(tx, secret)))
-  forgetKey(c, config.url)
+  const isDone = member !== null && (await transaction((tx) => signOut(tx, secret)))
   noteSignedOut(c, config)
   // A ballot signs out by a script, and then goes to this address.
   c.header('content-location', `?list=${secret}&to=${isDone ? 'left' : 'out'}`)

@@ -1,4 +1,4 @@
-import { pause, request } from './request.ts'
+import { documentMs, pause, request } from './request.ts'
 
 const againMs = 2000
 
@@ -11,18 +11,25 @@ export async function askAboutCookie(
   act: 'read' | 'delete',
   failed?: () => void,
 ): Promise<string | null> {
+  // Deleting takes many redirects.
+  const limitMs = act === 'delete' ? documentMs : undefined
   for (; ; await pause(againMs)) {
-    const answer = await request(address, { headers: { 'plenum-cookie': act } }).catch(() => null)
+    const answer = await request(address, { headers: { 'plenum-cookie': act } }, limitMs).catch(() => null)
     if (answer?.status === 403) return null
     if (answer?.ok && answer.headers.get('content-type')?.startsWith('text/plain')) return await answer.text()
     failed?.()
   }
 }
 
-/** Deletes the cookies of the member whose key is in `address`, and shows that they are gone. */
-export async function forgetDevice(address: string, { isBesideSite = false } = {}): Promise<void> {
+/** Deletes the cookies of the member whose key is in `address`. */
+export async function deleteCookies(address: string, { isBesideSite = false } = {}): Promise<void> {
   // The cookie of a member's page comes only below /join. Beside pgeu-system there is none, and the proxy may not know that address.
   const belowJoin = address.replace(/\/meeting(\/\d+\/[\w-]+)(?:\/\w*)?$/, '/join$1')
   await askAboutCookie(isBesideSite ? address : belowJoin, 'delete')
+}
+
+/** Also shows that they are gone. */
+export async function forgetDevice(...asked: Parameters<typeof deleteCookies>): Promise<void> {
+  await deleteCookies(...asked)
   location.reload()
 }

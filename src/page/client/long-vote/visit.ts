@@ -1,9 +1,9 @@
 // A visit by a printed code or a sign-in, which may be on a lent device. Each of its entries in the tab's history names the visit, and
 // shows the member's page only while the tab is still on that visit.
 import { randomId } from '../kit/id.ts'
-import { askAboutCookie } from '../kit/key-cookie.ts'
+import { askAboutCookie, deleteCookies } from '../kit/key-cookie.ts'
 import { hasHandle, withKey } from '../kit/key.ts'
-import { request } from '../kit/request.ts'
+import { documentMs, request } from '../kit/request.ts'
 import type { Vault } from '../kit/vault.ts'
 import { codeAddress } from './addresses.ts'
 
@@ -15,15 +15,24 @@ export type Visit = Readonly<{ home: string | undefined; isOver: () => boolean; 
 
 type VisitState = Readonly<{ visit?: string; home?: string | undefined }>
 
-/** Returns where to go next. After a failure that is the member's page, which offers to sign out again. */
+/** Returns where to go next. After a failure that is the member's page. */
 async function signOut(home: string): Promise<string> {
   const key = hasHandle(home) ? await askAboutCookie(home, 'read') : ''
   if (key === null) return home
-  const answer = await request(`${withKey(home, key)}&to=out`, { method: 'POST', keepalive: true }).catch(
-    () => null,
-  )
+  const answer = await request(
+    `${withKey(home, key)}&to=out`,
+    { method: 'POST', keepalive: true },
+    documentMs,
+  ).catch(() => null)
   const next = answer?.headers.get('content-location')
   return next ? codeAddress + next : home
+}
+
+/** Returns where to go next. Signing out comes first, since it needs the cookie of the member's page. */
+async function closeVisit(home: string | undefined): Promise<string> {
+  const next = home ? await signOut(home) : codeAddress
+  if (hasHandle()) await deleteCookies(withKey(location.pathname))
+  return next
 }
 
 /** Without storage a visit does not outlast a reload. */
@@ -76,8 +85,7 @@ export function openVisit(vault: Vault, changed: () => void): Visit | null {
       for (const name of vault.names()) vault.write(name, null)
       // This drops the entries ahead, such as that of a paper which was opened with the member's key.
       history.pushState(state, '')
-      const forgotten = hasHandle() ? askAboutCookie(withKey(location.pathname), 'delete') : null
-      leave(Promise.all([home ? signOut(home) : exit, forgotten]).then(([address]) => address))
+      leave(closeVisit(home))
     },
   }
 }

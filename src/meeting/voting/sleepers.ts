@@ -50,7 +50,7 @@ export const lostVoters = (meeting: Meeting): MemberId[] => [
   ),
 ]
 
-/** At the opening, those who looked at the page long ago are no sleepers, nor are those whose proxy's holder is here. */
+/** At the opening and after a long break, those who looked at the page long ago are no sleepers, nor are those whose proxy's holder is here. */
 export function forgetVisitors(meeting: Meeting, now: Millis): Change {
   const people = peopleIn(meeting)
   const isRepresented = (id: MemberId): boolean => typeof standingOf(people, id) === 'number'

@@ -4,8 +4,8 @@ import { both, type Change } from '../../model/change.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { changeIn } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
-import { type Attendee, type InAssembly, isAdjourned } from '../../model/view.ts'
-import { stopAwaiting } from '../../voting/sleepers.ts'
+import { type Attendee, type InAssembly, isAdjourned, mayHaveAdjourned } from '../../model/view.ts'
+import { forgetVisitors } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { floor } from '../floor/floor.ts'
 import { checkOut } from '../hall/door.ts'
@@ -25,20 +25,13 @@ export function endSpeech(meeting: InAssembly, by: Attendee, now: Millis): Chang
   return isRejection(ended) ? null : ended
 }
 
-/** Phones are locked in every break. Only after a long one have their members gone home. */
-const forgetSleepers = (meeting: InAssembly, since: Millis, now: Millis): Change | null =>
-  now - since < longBreakMs ? null : stopAwaiting(meeting, meeting.departed.keys())
-
-/** Six silent hours that no chair has explained count as a long break, however short the break is that follows. */
 export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
   if (isAdjourned(meeting)) return refuse('adjourned')
   if (meeting.poll) return refuse('pollUnderWay')
   if (isTypedUp(meeting)) return refuse('noBreakInTyping')
-  const { silentSince } = meeting.assembly.parts.sittings
+  if (mayHaveAdjourned(meeting)) return refuse('longSilence')
   return together(
     stored({ type: 'adjourned' }, systemLine('adjourned', { by: by.name })),
-    silentSince === null ? null : lapseBy(meeting, silentSince, now),
-    silentSince === null ? null : forgetSleepers(meeting, silentSince, now),
     checkOut(meeting, meeting.assembly.parts.hall.keys()),
     awaitReturn(onPages(meeting)),
     endSpeech(meeting, by, now),
@@ -52,6 +45,7 @@ export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change |
     lapseBy(meeting, adjournedAt, now),
     comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
-    forgetSleepers(meeting, adjournedAt, now),
+    // Phones are locked in every break. Only a long one ends like the time before the opening.
+    now - adjournedAt < longBreakMs ? null : forgetVisitors(meeting, now),
   )
 }

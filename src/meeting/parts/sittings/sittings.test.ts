@@ -122,7 +122,7 @@ testMeetings(
 const night = [adjourn, hours(6), resume]
 
 testMeetings(
-  'votes wait for a locked phone after a short break, but not after a long one',
+  'after a long break, votes wait only for phones that were locked just before its end',
   [opens(1), opens(3), open],
   [
     [sleeps(3), aBreak, { present: [1, 2], named: [3] }],
@@ -135,7 +135,8 @@ testMeetings(
     [sleeps(3), { type: 'gone', gone: [3] }, aBreak, put(), bothVote, { isRunning: false }],
     [adjourn, sleeps(3), hours(6), resume, put(), bothVote, { isRunning: false }],
     [sleeps(3), night, aBreak, put(), bothVote, { isRunning: false }],
-    [sleeps(3), inHall(4), hours(9), aBreak, put(), bothVote, { isRunning: false }],
+    [adjourn, hours(9), opens(3), sleeps(3), hours(0.05), resume, put(), bothVote, { isRunning: true }],
+    [adjourn, hours(9), opens(3), sleeps(3), restart, resume, put(), bothVote, { isRunning: true }],
   ],
   observe,
 )
@@ -186,8 +187,8 @@ testMeetings(
     [hours(9), yes({ minutes: 200 }), { quorate: true }],
     [hours(15), inHall(5, 6), opens(3), yes(), { present: [1, 2, 3, 5, 6], quorate: true }],
     [hours(15), reconnects(3), yes(), { present: [1, 2] }],
-    [hours(9), adjourn, { silence: null }],
-    [hours(9), aBreak, put(), 'noQuorum'],
+    [hours(9), adjourn, 'longSilence'],
+    [hours(9), no, adjourn, 'done'],
     [hours(9), inHall(6), hours(9), { silence: like({ checkedIn: 3 }) }],
   ],
   observe,

@@ -86,6 +86,29 @@ test('a discharge bars the board of the opening, whoever is entered afterwards',
   await club.ok('PUT', '/board', { members: [chair, cy] })
 })
 
+test('a discharge bars nobody if no board was entered at the opening', async () => {
+  const [, bo, cy] = members
+  await club.ok('PUT', '/board', { members: [] })
+  const items = [{ title: 'Discharge of the board', kind: 'motion' }]
+  const { id, give } = await prepareMeeting(club, { chair, items, rules })
+  await give({ type: 'open' })
+  await club.ok('PUT', '/board', { members: [bo] })
+  assert.equal((await readAssembly(club.db.sql, id)).parts.details.board, undefined)
+  await give({ type: 'finish' })
+  await club.ok('PUT', '/board', { members: [chair, cy] })
+})
+
+test('the minutes name a former member of the board who is struck off after the discharge', async () => {
+  const [, bo, cy] = members
+  await club.ok('PUT', '/board', { members: [chair, bo] })
+  const items = [{ title: 'Discharge of the board', kind: 'motion' }]
+  const { give, vote } = await prepareMeeting(club, { chair, items, rules })
+  await give({ type: 'open' }, { type: 'roll', user: cy, entitled: false, reason: 'Has resigned' })
+  await give({ type: 'finish' })
+  assert.match((await signedMinutes(vote)).text, /taken off the board[^:]*: [^.]*Cy/)
+  await club.ok('PUT', '/board', { members: [chair, cy] })
+})
+
 test('the board is whichever group was chosen, for programs, for a discharge and for its minutes', async () => {
   const [, bo, cy] = members
   const { id } = await club.ok('POST', '/groups', { name: 'Trustees', members: [chair] })

@@ -59,9 +59,9 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
   return null
 }
 
-/** SQL for an array of those who are on the board now; null if there are none. */
-export const presentBoard = (sql: ISql): PendingQuery<Row[]> => sql`(
-  select array_agg(member_id) from plenum.group_member where group_id = (select id from plenum.member_group where is_board))`
+/** SQL for an array of those who are on the board now. */
+export const presentBoard = (sql: ISql): PendingQuery<Row[]> => sql`array(
+  select member_id from plenum.group_member where group_id = (select id from plenum.member_group where is_board))`
 
 /** SQL for the members of the board who are invited to meeting `m`; null if there are none. Its opening fixes the board. */
 export const invitedBoard = (sql: ISql): PendingQuery<Row[]> => sql`(

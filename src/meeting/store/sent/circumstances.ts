@@ -97,7 +97,7 @@ export async function readFormerBoard(
   ]
   const former = await sql<{ member: number; name: string }[]>`
     select member_id::int member, name from plenum.roll join plenum.assembly using (meeting_id)
-    where meeting_id = ${meeting} and not struck and member_id = any(${removed}::bigint[])
+    where meeting_id = ${meeting} and not (struck and is_voteless) and member_id = any(${removed}::bigint[])
       and member_id <> all(coalesce(opened_board, '{}')) order by name`
   return former.map(({ member, name }) => ({ member, name: withoutDirections(name) }))
 }

@@ -96,7 +96,7 @@ test('a delegate who was present, and the proxies that they held, get a box whil
   ])
   assert.match(
     flat(short),
-    /One member was replaced although present.* Olga gave the place of Cy to a substitute\./,
+    /One member had no vote although present.* Olga gave the place of Cy to a substitute\./,
   )
 })
 

@@ -178,10 +178,11 @@ test('minutes prove what they print', async (t) => {
       text,
       /As moved: The fee is 30 euros.*Amend\?.*As decided: The fee is 50 euros.*Raise the fee\?/s,
     )
-    assert.match(
-      text,
-      new RegExp(`on this: ${name(5)}. Nor could they cast the votes that they held for ${name(6)}`),
-    )
+    for (const form of [text, (await read('minutes.txt?form=short')).replace(/\s+/g, ' ')])
+      assert.match(
+        form,
+        new RegExp(`on this: ${name(5)}. Nor could they cast the votes that they held for ${name(6)}`),
+      )
     assert.match(text, new RegExp(`^Secretary: ${name(2)} \\(.+\\), ${name(4)} \\(.+–end\\)$`, 'm'))
     assert.match(text, new RegExp(`^Chair, ${name(3)}$`, 'm'))
     assert.match(text, /^Voting list: 9 at the opening, 8 at the end$/m)

@@ -10,6 +10,7 @@ import { restatedVoteTexts } from '../minutes/afterwards.ts'
 import { announcementMarks } from '../minutes/announced.ts'
 import { isFirstReading, itemsToReadAgain } from '../minutes/decisions.ts'
 import { standingTexts } from '../minutes/standing.ts'
+import { barredProxyTexts } from '../minutes/vote.ts'
 import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
 import { lastStageRemarks, majorityRemarks, papersRemarks } from './figures.ts'
@@ -56,6 +57,7 @@ function electorateRemarks(
   return [
     ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
     ...(barred.length > 0 ? [barredText] : []),
+    ...(isForOutsiders ? [] : barredProxyTexts(poll, t)),
     ...(census.quorate || isWritten ? [] : [noQuorum]),
   ]
 }

@@ -138,11 +138,14 @@ function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: Minut
   ]
 }
 
+export function barredProxyTexts({ standing }: MinutesPoll, t: MinutesTexts): string[] {
+  const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
+  return uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []
+}
+
 /** The attendance is stated only if it has changed, or is too small. */
-function electorate(
-  { poll: { decision, standing }, censusBefore, isWritten, hadLatecomers }: Vote,
-  t: MinutesTexts,
-): string[] {
+function electorate({ poll, censusBefore, isWritten, hadLatecomers }: Vote, t: MinutesTexts): string[] {
+  const { decision } = poll
   if (!decision) return []
   const { census, barred } = decision
   const isNews = !isWritten && (!census.quorate || !isDeepStrictEqual(census, censusBefore))
@@ -150,12 +153,11 @@ function electorate(
     hadLatecomers && !census.quorate
       ? t('quorum.missedAtStart', { needed: census.shares?.quorum ? 0 : census.needed })
       : quorumText(census, t)
-  const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
   return [
     ...(isNews ? [t(hadLatecomers ? 'atVoteStart' : 'atVote', { census: censusText(census, t) })] : []),
     ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorum] : []),
     ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
-    ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),
+    ...barredProxyTexts(poll, t),
   ]
 }
 

@@ -176,3 +176,20 @@ testMeetings(
     [{ type: 'fall', item: 3 }, restoring, 'noItem'],
   ],
 )
+
+const rewordedTo = (text) => ({ type: 'reword', item: 3, original: dues(25), text })
+testMeetings(
+  'a sum that could be a day lets no rewording reach the next sentence',
+  [
+    motion('Fee', { text: dues(20) }),
+    [dues(25), dues(30)].map(amending(dues(20))),
+    [open, hold(on(2), 0), edit(1, { text: dues(25) })],
+  ],
+  [
+    [rewordedTo(dues(30)), 'done'],
+    [rewordedTo(dues(30, 'December')), 'beyondAmendment'],
+    [rewordedTo('The fee is 30.'), 'beyondAmendment'],
+    [rewordedTo('The fee is 30. The clubhouse is sold.'), 'beyondAmendment'],
+    [rewordedTo(dues('30; the clubhouse is sold')), 'beyondAmendment'],
+  ],
+)

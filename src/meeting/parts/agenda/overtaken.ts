@@ -5,17 +5,24 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
 import { changeItem, isOn, itemOf, noItem, type Patch } from './items.ts'
-import { againstPresent, isOvertaken, presentText, wholeSentencesOf } from './standing/clashes.ts'
+import { againstPresent, isOvertaken, presentText, withMoversSentences } from './standing/clashes.ts'
+import { sentencesIn } from './standing/sentences.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
 
-/** Whether a text strikes or changes a sentence that the amendment leaves alone, or brings more sentences than it does. */
+/**
+ * Whether a text strikes or changes a sentence that the amendment leaves alone, or brings more sentences than it does,
+ * however that is worked in. Unlike in a clash, an end that is in doubt counts as one, so that less can be changed.
+ */
 function goesBeyond(amendment: Item, present: string, text: string): boolean {
-  const had = wholeSentencesOf(present)
-  const moved = wholeSentencesOf(againstPresent(present, amendment))
-  const worded = wholeSentencesOf(text)
+  const [had, worded] = [sentencesIn(present), sentencesIn(text)]
   const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
-  return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
+  return [againstPresent, withMoversSentences].every((workIn) => {
+    const moved = sentencesIn(workIn(present, amendment))
+    return (
+      countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
+    )
+  })
 }
 
 function rewording(

@@ -44,8 +44,7 @@ function sentenceEdits(before: string, after: string): Edit[] {
   return edits
 }
 
-export const wholeSentencesOf = (text: string): string[] =>
-  sentencesOf(text).filter((one) => /[^.!?\s]/.test(one))
+const wholeSentencesOf = (text: string): string[] => sentencesOf(text).filter((one) => /[^.!?\s]/.test(one))
 
 const known = new WeakMap<Amendment, readonly string[]>()
 
@@ -99,8 +98,11 @@ export function isOvertaken(present: string, amendment: Amendment): boolean {
 
 /** The present text as an amendment would leave it. Where both have changed the same words, the mover's sentences stand. */
 export function againstPresent(present: string, { original = present, text }: Amendment): string {
-  const merged = asAmended(present, { original, text })
-  if (merged !== null) return merged
+  return asAmended(present, { original, text }) ?? withMoversSentences(present, { original, text })
+}
+
+/** The present text, with each sentence that an amendment changes as it was moved. */
+export function withMoversSentences(present: string, { original = present, text }: Amendment): string {
   const own = sentenceEdits(original, text)
   const others = sentenceEdits(original, present).filter((other) =>
     own.every(({ from, to }) => other.to <= from || to <= other.from),

@@ -16,7 +16,7 @@ import { type Asked, isCurrent } from '../voting/asked.ts'
 import { allSettled } from '../store/changes.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
-import { requireNotTakenBack } from './advance/take-back.ts'
+import { requireLaterForm, requireNotTakenBack } from './advance/take-back.ts'
 import { watchReplacement } from './replaced-answers.ts'
 import { beginSecretPeriod } from './secret-period.ts'
 
@@ -139,6 +139,7 @@ async function enterForm(tx: ISql, vote: Vote, sent: SentPaper, by: string): Pro
     select item_id item from plenum.written_vote where meeting_id = ${vote.meeting} and member_id = ${member}
       and received_on is null and item_id = any(${answers.map(({ item }) => item)}::int[]) order by 1`
   if (online) throw refused('votedOtherWay', online)
+  await requireLaterForm(tx, vote, member, receivedOn)
   const printed = await asPrinted(tx, vote, sent)
   await guardAdvance(tx, vote.meeting, true, () =>
     storeAnswers(tx, printed, member, sent, { receivedOn, by }),

@@ -49,3 +49,16 @@ export async function requireNotTakenBack(
     where meeting_id = ${vote.meeting} and member_id = ${member} and taken_at > ${seenAt}::text::timestamptz`
   if (later) throw refused('overtaken')
 }
+
+/** A form that had arrived before the day of a take-back was taken back too, whether it had been entered or not. */
+export async function requireLaterForm(
+  tx: ISql,
+  vote: Vote,
+  member: MemberId,
+  receivedOn: string,
+): Promise<void> {
+  const [later] = await tx`
+    select from plenum.taken_back where meeting_id = ${vote.meeting} and member_id = ${member}
+      and (taken_at at time zone ${vote.zone})::date > ${receivedOn}::text::date`
+  if (later) throw refused('formTakenBack')
+}

@@ -109,6 +109,19 @@ test('a vote in advance is taken back, unless it is newer than the request or th
   assert.equal((await long.as(bo, 'takeback', {})).json.code, 'onlyInAdvance')
 })
 
+test('a form that arrived before a vote was taken back does not revive it', async () => {
+  const { vote } = await prepareMeeting(club, { chair: ada, items: [roof], meeting: { zone: 'UTC' } })
+  const enter = async (hours: number) => {
+    const paper = { member: bo, receivedOn: inHours(hours).slice(0, 10), answers: [{ item: 1, choice: 0 }] }
+    return (await vote.at(vote.officers, 'paper', paper)).json.code
+  }
+  assert.equal(await enter(-48), undefined)
+  await vote.as(bo, 'takeback', {})
+  assert.deepEqual([await enter(-48), (await vote.desk()).turnout.voted], ['formTakenBack', 0])
+  assert.deepEqual([await enter(0), (await vote.desk()).turnout.voted], [undefined, 1])
+  await mails()
+})
+
 test('the member page says that a vote in advance has lapsed, or that its question has changed', async () => {
   for (const [amended, told] of Object.entries({ lapse: /has lapsed/, yesLapses: /has changed since/ })) {
     const title = `Rule ${amended}`

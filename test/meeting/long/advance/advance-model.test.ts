@@ -8,7 +8,7 @@ import { prepareMeeting, printedVersion, signedMinutes } from '../../../support/
 import { ask, houseRules } from '../../../support/assembly.ts'
 import { Association, openAssociation } from '../../../support/association.ts'
 import { isLong } from '../../../support/long-form.ts'
-import { LongVote } from '../../../support/long-vote.ts'
+import { inHours, LongVote } from '../../../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../../support/mail-server.ts'
 import { Random, seed } from '../../../support/random.ts'
 import { backUp, restore } from '../../../support/restore.ts'
@@ -30,12 +30,18 @@ async function play(
   const [club, far] = [nodes[0], nodes.at(-1)]
   const items = ['Roof', 'Lift', 'Gate'].map((title) => ({ kind: 'motion', title, text: 'Spend 100.' }))
   const first = random.pick(amendedRules)
-  const prepared = await prepareMeeting(club, { chair, items, advance: { amended: first } })
+  const prepared = await prepareMeeting(club, {
+    chair,
+    items,
+    advance: { amended: first },
+    meeting: { zone: 'UTC' },
+  })
   const { id } = prepared
   let { vote } = prepared
   const ways = nodes.map((node) => new LongVote(node, id, vote.officers))
   const { rules } = await vote.desk()
-  const receivedOn = new Date().toISOString().slice(0, 10)
+  const [today, earlier] = [0, -72].map((hours) => inHours(hours).slice(0, 10))
+  const withdrawers = new Set<number>()
   const mailsBefore = smtp.received.length
   let desk = await far.join(id, chair)
   let model = {
@@ -46,6 +52,7 @@ async function play(
       hasPaper: false,
       amended: first,
     })),
+    lastItem: items.length,
     answers: [] as Answer[],
     forms: [] as { form: string; agenda: Shown[] }[],
     /** The incidents that the minutes must have, each with the member who must be mailed these words. */
@@ -105,12 +112,14 @@ async function play(
       model.forms.filter((one) => one.agenda.some(({ item }) => item === now.item)),
     )
     const [shown, choice] = [agenda.find(({ item }) => item === now.item), random.below(3)]
+    const receivedOn = random.chance(0.3) ? earlier : today
     const { json } = await random
       .pick(ways)
       .at(vote.officers, 'paper', { member, receivedOn, form, answers: [{ item: now.item, choice }] })
-    const isRefused = answerOf(member, now.item)?.isOnPaper === false
-    assert.equal(json.code, isRefused ? 'votedOtherWay' : undefined)
-    if (!isRefused) store({ member, choice, shown, isOnPaper: true })
+    const isTakenBack = withdrawers.has(member) && receivedOn === earlier
+    const isOnline = answerOf(member, now.item)?.isOnPaper === false
+    assert.equal(json.code, isOnline ? 'votedOtherWay' : isTakenBack ? 'formTakenBack' : undefined)
+    if (!json.code) store({ member, choice, shown, isOnPaper: true })
   }
   const events: Record<string, (now: Shown, member: number) => Promise<void>> = {
     title: (now) => edit(now, { title: now.title.endsWith('.') ? now.title.slice(0, -1) : `${now.title}.` }),
@@ -143,7 +152,7 @@ async function play(
         },
         atDesk({ type: 'removeitem', item: now.item }),
       )
-      const item = Math.max(...model.agenda.map((one) => one.item)) + 1
+      const item = ++model.lastItem
       await act(
         () => model.agenda.push({ ...now, item, hasPaper: false }),
         atDesk({ type: 'item', kind: 'motion', title: now.title, text: now.text }),
@@ -154,12 +163,13 @@ async function play(
       const { status, text, json } = await random.pick(ways).as(member, 'takeback', {})
       assert.equal(status, 200, text)
       assert.deepEqual([json.answers, json.outdated], [[], []])
+      withdrawers.add(member)
       model.answers = model.answers.filter((one) => one.member !== member)
     },
     async takeBack() {
       const { member } = model.answers.find(({ isOnPaper }) => isOnPaper) ?? {}
       if (!member) return
-      await vote.desk('paper', { member, receivedOn, answers: [], reason: 'The wrong member' })
+      await vote.desk('paper', { member, receivedOn: today, answers: [], reason: 'The wrong member' })
       model.answers = model.answers.filter((one) => one.member !== member || !one.isOnPaper)
       model.owed.push({ type: 'paperTakenBack', member, words: 'The wrong member' })
     },

@@ -18,7 +18,7 @@ import {
   missingList,
 } from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
-import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
+import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
 
@@ -250,9 +250,12 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await member.line('Ada Adler declines the election on item 1')
     await assertInSight(mainButton(chair, 'Propose the runner-up: Ben Brown'))
     await scrollAndPress(button(chair, 'Nominate for the empty seat'))
-    await goOn(chair, 'Close nominations', 'Start the vote')
-    const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
-    assert.deepEqual(answers, ['Ben Brown'])
+    await goOn(chair, 'Close nominations')
+    await scrollAndPress(radio(chair, 'Secret ballot'))
+    await scrollAndPress(button(chair, 'Back'))
+    await goOn(chair, 'Put to the vote', 'Start the vote')
+    const { answers, mode } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
+    assert.deepEqual([answers, mode], [['Ben Brown'], 'secret'])
   })
 
   test('a pasted election with sub-items is stored as one for each office', async (t) => {

@@ -80,6 +80,7 @@ export type Actions = {
 const askingMajority = (says: Key, review: Review): Action => ({ says, set: { review }, asksMajority: true })
 
 const toReview = (terms: Draft): Partial<Local> => ({ review: reviewOf(terms) })
+const toRound = (state: State, terms: Draft): Partial<Local> => toReview(withUnstarted(state, terms))
 
 /** It asks first if that leaves a motion of which only clauses were put. */
 function begin({ agenda }: State, item: Item): Pick<Action, 'give' | 'ask'> {
@@ -351,7 +352,7 @@ const refilling = (terms: Draft, seats: number): Draft => ({
 function atNominations(state: State, item: Item, seats: number | null): Actions {
   const terms = nextTerms(state, item, termsToPut(item, state))
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
-  const set = seats === null ? put(state, item) : toReview(refilling(terms, seats))
+  const set = seats === null ? put(state, item) : toRound(state, refilling(terms, seats))
   const close: Action = item.closed
     ? { says: 'do.put' }
     : { says: 'do.closeNominations', ...nominations(item, true) }
@@ -470,8 +471,11 @@ function atResult(state: State, result: Result): Actions {
     }
   const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
   const next = isBeforeWhole ? withSubItems(state, now, atItem(state, now)).main : goOn(state, now)
-  const toRound = (terms: Draft): Partial<Local> => toReview(withUnstarted(state, terms))
-  const toRunOff: Action[] = runOff ? [{ says: 'do.runOff', set: toRound(runOff) }] : tie ? [awaited] : []
+  const toRunOff: Action[] = runOff
+    ? [{ says: 'do.runOff', set: toRound(state, runOff) }]
+    : tie
+      ? [awaited]
+      : []
   const refill: Action[] =
     emptySeats > 0 && now?.kind === 'election' && !tie
       ? [
@@ -502,12 +506,12 @@ function atResult(state: State, result: Result): Actions {
           {
             says: 'do.runnerUp',
             values: { names: t.list(runnersUp.bloc) },
-            set: toRound(runnersUp),
+            set: toRound(state, runnersUp),
           } as const,
         ]
       : []),
     ...(leader?.terms
-      ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toRound(leader.terms) } as const]
+      ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toRound(state, leader.terms) } as const]
       : []),
     ...(leader ? [] : toRunOff),
     ...(elected.some(({ accepts }) => accepts === false) ? refill : []),

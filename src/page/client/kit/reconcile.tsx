@@ -1,5 +1,11 @@
 // Keeps a form from erasing what somebody else has stored while it was open.
-import { changedFields, contestedFields, type FormFields, withBase } from '../../../hub/base-stamps.ts'
+import {
+  changedFields,
+  contestedFields,
+  type FormFields,
+  stampOf,
+  withBase,
+} from '../../../hub/base-stamps.ts'
 import english from '../../../texts/en/conflict.json' with { type: 'json' }
 import { askInDialog } from './ask.tsx'
 import { catalogue } from './texts.ts'
@@ -40,6 +46,9 @@ export function mayReplace(theirs: readonly ShownField[], title = conflictText('
   return askInDialog({ title, yes: conflictText('replace'), no: conflictText('back'), children })
 }
 
+/** The stored values that a question has shown. Whoever then puts such a field back means to replace that value. */
+const shown = new Set<string>()
+
 /**
  * For a form that is told what is stored, as at the desk. Returns its fields, in which those that were left alone take
  * what is stored now. If both have changed one, it asks; null means that nothing is to be saved.
@@ -50,8 +59,11 @@ export async function reconcile<Typed extends FormFields>(
   stored: FormFields,
   described: Record<keyof Typed, ShownField>,
 ): Promise<Typed | null> {
-  const own = changedFields(seen, typed)
+  const versionOf = (field: string): string => `${field} ${stampOf(stored[field])}`
+  const disputed = Object.entries(typed).filter(([field]) => shown.has(versionOf(field)))
+  const own = { ...Object.fromEntries(disputed), ...changedFields(seen, typed) }
   const contested = contestedFields(own, stored, withBase(own, seen).base)
+  for (const field of contested) shown.add(versionOf(field))
   if (contested.length > 0 && !(await mayReplace(contested.map((field: keyof Typed) => described[field]))))
     return null
   const theirs = Object.fromEntries(Object.keys(typed).map((field) => [field, stored[field]]))

@@ -22,7 +22,7 @@ import { verifyBoth } from '../../support/verifiers.ts'
 // who is where, who holds whose proxy, and which votes were accepted. Its numbers are places: a substitute and a delegate
 // change theirs.
 
-const seeds = Array.from({ length: isLong ? 40 : 2 }, (_, n) => n + 1)
+const seeds = Array.from({ length: isLong ? 40 : 3 }, (_, n) => n + 1)
 const stepsPerPhase = 16
 const everybody = [0, 1, 2, 3, 4, 5, 6, 7, 8]
 /** They are there when a question is put, and give no proxies. Member 0 is the chair. */
@@ -825,8 +825,10 @@ class Assembly {
     }
   }
 
+  /** A proxy that has been used is the likeliest to change. */
   async #changeProxy(): Promise<void> {
-    const principal = this.#random.pick(latecomers)
+    const represented = latecomers.filter((one) => (this.#used.get(one)?.by ?? one) !== one)
+    const principal = this.#random.pick([...latecomers, ...represented, ...represented])
     const holder = this.#holders.has(principal) && this.#random.chance(0.6) ? null : 1 + this.#random.below(3)
     const letter = { principal: this.#user(principal), holder: holder && this.#user(holder) }
     const answer = await ask(this.#page(0), {

@@ -118,6 +118,7 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await press(button(page, /^Review/))
     await press(button(page, 'Send my vote'))
     await page.getByText('Your vote is stored').waitFor()
+    await button(page, 'Read the whole text').evaluate((one) => one.scrollIntoView({ block: 'center' }))
     await look(page, 'stored')
     await reach(button(page, 'Take my vote back'))
     await look(page, 'take-back')

@@ -75,6 +75,27 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     assert.equal((await club.ok('GET', `/members/${ada}`)).entitled, true)
   })
 
+  test('a motion’s text that is put back after the question about a colleague’s is saved too', async (t) => {
+    const { id, chair } = await meetingAt(club, ada, 'pending')
+    await give(chair, { type: 'item', title: 'Fee', kind: 'motion', text: 'The fee is 100.' })
+    const page = await open(t, `meeting/${id}/prepare`)
+    await pressEach(page, '2 Fee')
+    const text = page.getByRole('textbox', { name: /^(Text|Wording|Motion|The motion)/ }).first()
+    await text.fill('The fee is 110.')
+    await give(chair, { type: 'item', item: 2, text: 'The fee is 120.', title: 'Fees' })
+    await page.getByText('Fees').first().waitFor()
+    await pressEach(page, 'Save the item')
+    await confirm(page, 'Back to my form')
+    await text.fill('The fee is 100.')
+    await pressEach(page, 'Save the item')
+    assert.equal((await theirVersion(page))[0][1], 'The fee is 120.')
+    await confirm(page, 'Replace it')
+    const stored = () =>
+      club.db
+        .sql`select from plenum.item where meeting_id = ${id} and title = 'Fees' and text = 'The fee is 100.'`
+    await until('the text is back', async () => (await stored()).count === 1)
+  })
+
   test('a postal count that a colleague has entered meanwhile is shown before it is replaced', async (t) => {
     const questions = [election('Chair', ['Pia', 'Quin'])]
     const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })

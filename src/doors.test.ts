@@ -172,6 +172,21 @@ const released = [
   '4ca5d32fef59eafa',
   '9c1f2b7ea6c70053',
   '3a78220ede31846a',
+  'dd3301843fe69139',
+  '6be671f364737048',
+  'b6d852fe0f0fdbb5',
+  'fdd5b215784e83a3',
+  'edf62f8f40192eab',
+  'e2a21d84254f7f80',
+  'd49a97453dfe5a22',
+  '0fd77883046e5508',
+  'c9ec08fb39d29136',
+  '71f4bcd2e5b481f2',
+  'ad08c92bdba5ac33',
+  '8f5d000c3b0c2368',
+  '69941dd21c4b93e9',
+  '4b57387b22ba3f34',
+  'b682802d7c6522e4',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

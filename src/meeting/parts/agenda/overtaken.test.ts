@@ -193,3 +193,25 @@ testMeetings(
     [rewordedTo(dues('30; the clubhouse is sold')), 'beyondAmendment'],
   ],
 )
+
+for (const end of ['.', '!', ';']) {
+  const worded = (sum, rest = 'It is due in June.') => `The fee is ${sum}${end} ${rest}`.trim()
+  const [original, present] = [worded(20, 'It is due in May.'), worded(25)]
+  const text = worded(30, 'It is due in May.')
+  const reword = (words) => ({ type: 'reword', item: 3, original: present, text: words })
+  test(`the proposed wording keeps what was carried after “20${end}”`, () =>
+    assert.equal(againstPresent(present, { original, text }), worded(30)))
+  testMeetings(
+    `no rewording replaces what was carried after “20${end}”`,
+    [
+      motion('Fee', { text: original }),
+      [present, text].map(amending(original)),
+      [open, hold(on(2), 0), edit(1, { text: present })],
+    ],
+    [
+      [reword(worded(30)), 'done'],
+      [reword(worded(30, 'The clubhouse is sold.')), 'beyondAmendment'],
+      [reword(worded(30, '')), 'beyondAmendment'],
+    ],
+  )
+}

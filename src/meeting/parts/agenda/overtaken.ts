@@ -10,19 +10,19 @@ import { sentencesIn } from './standing/sentences.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
 
+const statementsIn = (text: string): string[] => sentencesIn(text.replaceAll(/[!?]/g, '.'))
+
 /**
- * Whether a text strikes or changes a sentence that the amendment leaves alone, or brings more sentences than it does,
- * however that is worked in. Unlike in a clash, an end that is in doubt counts as one, so that less can be changed.
+ * Whether a text other than the mover's strikes or changes a sentence that the amendment leaves alone, or brings more
+ * sentences than it does. Unlike in a clash, an end that is in doubt counts as one, so that less can be changed.
  */
 function goesBeyond(amendment: Item, present: string, text: string): boolean {
-  const [had, worded] = [sentencesIn(present), sentencesIn(text)]
+  if (text === withMoversSentences(present, amendment)) return false
+  const had = statementsIn(present)
+  const moved = statementsIn(againstPresent(present, amendment))
+  const worded = statementsIn(text)
   const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
-  return [againstPresent, withMoversSentences].every((workIn) => {
-    const moved = sentencesIn(workIn(present, amendment))
-    return (
-      countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
-    )
-  })
+  return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
 }
 
 function rewording(

@@ -30,10 +30,13 @@ function sentencesOf(text: string): string[] {
   return [...parts, text.slice(start)]
 }
 
-function sentenceEdits(before: string, after: string): Edit[] {
+/** The same, but an end that is in doubt counts as one, so that a mover's words displace as little as they can. */
+const shortestSentencesOf = (text: string): string[] => text.split(/([.!?;](?:\s+|$)|\n+)/)
+
+function sentenceEdits(before: string, after: string, split = sentencesOf): Edit[] {
   const edits: Edit[] = []
   let at = 0
-  for (const { value, added, removed } of diffArrays(sentencesOf(before), sentencesOf(after))) {
+  for (const { value, added, removed } of diffArrays(split(before), split(after))) {
     const text = value.join('')
     if ((added || removed) && edits.at(-1)?.to !== at) edits.push({ from: at, to: at, added: '' })
     if (!added) at += text.length
@@ -98,13 +101,20 @@ export function isOvertaken(present: string, amendment: Amendment): boolean {
 
 /** The present text as an amendment would leave it. Where both have changed the same words, the mover's sentences stand. */
 export function againstPresent(present: string, { original = present, text }: Amendment): string {
-  return asAmended(present, { original, text }) ?? withMoversSentences(present, { original, text })
+  return (
+    asAmended(present, { original, text }) ??
+    withMoversSentences(present, { original, text }, shortestSentencesOf)
+  )
 }
 
 /** The present text, with each sentence that an amendment changes as it was moved. */
-export function withMoversSentences(present: string, { original = present, text }: Amendment): string {
-  const own = sentenceEdits(original, text)
-  const others = sentenceEdits(original, present).filter((other) =>
+export function withMoversSentences(
+  present: string,
+  { original = present, text }: Amendment,
+  split = sentencesOf,
+): string {
+  const own = sentenceEdits(original, text, split)
+  const others = sentenceEdits(original, present, split).filter((other) =>
     own.every(({ from, to }) => other.to <= from || to <= other.from),
   )
   return [...others, ...own]

@@ -10,11 +10,10 @@ import type { Fact } from '../../model/facts.ts'
 import { idField } from '../../model/fields.ts'
 import type { LineCode } from '../../model/line-codes.ts'
 import { systemLine } from '../../model/lines.ts'
-import type { MemberId } from '../../model/member.ts'
 import type { Due, WallAt } from '../../model/part.ts'
 import { invalid, missing, refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
-import { stopAwaiting } from '../../voting/sleepers.ts'
+import { forgetVisitors } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { checkOut } from '../hall/door.ts'
 import { endSpeech, stored, together } from './adjourn.ts'
@@ -72,17 +71,16 @@ export function answerSilence(
   const adjournedAt = silentSince + minutes * 60_000
   if (adjournedAt > now) return refuse('invalid', { field: 'minutes' })
   const kept = new Set([...arrived, by.id])
-  const isEarlier = (member: MemberId): boolean => !kept.has(member)
   const stated = { by: by.name, minutes }
   return together(
     comeBack(meeting, by),
     checkOut(meeting, doubted),
     stored({ type: 'adjourned', stated }, systemLine('statedAdjourned', stated)),
-    awaitReturn(onPages(meeting).filter(isEarlier)),
+    awaitReturn(onPages(meeting).filter((member) => !kept.has(member))),
     endSpeech(meeting, by, now),
     lapseBy(meeting, adjournedAt, now),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
-    stopAwaiting(meeting, Array.from(meeting.departed.keys()).filter(isEarlier)),
+    forgetVisitors(meeting, now),
   )
 }
 

@@ -120,6 +120,7 @@ testMeetings(
 )
 
 const night = [adjourn, hours(6), resume]
+const forgotten = { type: 'wasadjourned', yes: true }
 
 testMeetings(
   'after a long break, votes wait only for phones that were locked just before its end',
@@ -137,6 +138,8 @@ testMeetings(
     [sleeps(3), night, aBreak, put(), bothVote, { isRunning: false }],
     [adjourn, hours(9), opens(3), sleeps(3), hours(0.05), resume, put(), bothVote, { isRunning: true }],
     [adjourn, hours(9), opens(3), sleeps(3), restart, resume, put(), bothVote, { isRunning: true }],
+    [sleeps(3), hours(12), forgotten, put(), bothVote, { isRunning: false }],
+    [sleeps(3), hours(12), reconnects(3), sleeps(3), forgotten, put(), bothVote, { isRunning: true }],
   ],
   observe,
 )

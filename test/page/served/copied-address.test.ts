@@ -178,22 +178,40 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     }
   })
 
-  test('signing out on the member’s page forgets a vote whose link stays valid', async (t) => {
+  async function signInToVote(t, options = {}) {
     const github = await openGithub(t)
     const club = await openAssociation(t, github.flags)
     await club.ok('PUT', '/association', { name: 'Kite', language: 'en', zone: 'UTC', organiser: 'Olga' })
     const [chair] = await club.addMembers([{ name: 'Bo Ek' }, { name: 'Ada', account: 'ada' }])
     const vote = await makeLongVote(club, { chair })
     await club.ok('GET', `/meetings/${vote.id}/invitations/links.csv`)
-    const page = await openPage(t, browser, club.plenum, '/', { otherHost: new URL(github.url).host })
+    const otherHost = new URL(github.url).host
+    const page = await openPage(t, browser, club.plenum, '/', { otherHost, ...options })
     await press(page.getByRole('link', { name: 'Sign in with GitHub' }))
     await page.getByLabel('User name').fill('ada')
     await press(button(page, 'Go on'))
     await press(button(page, 'Read and vote'))
     await radio(page, 'Yes').waitFor()
+    return { club, page }
+  }
+
+  test('signing out on the member’s page forgets a vote whose link stays valid', async (t) => {
+    const { page } = await signInToVote(t)
     await page.goBack()
     await scrollAndPress(button(page, 'Sign out'))
     await page.getByText('You have signed out').waitFor()
+    assert.deepEqual(await keptKeys(page), [])
+  })
+
+  test('signing out on a ballot is repeated until the server answers', async (t) => {
+    const { club, page } = await signInToVote(t, { mayComplain: /status of 502/ })
+    await press(radio(page, 'Yes'))
+    await press(button(page, /^Review/))
+    await press(button(page, 'Send my vote'))
+    await page.route(/to=out/, (route) => route.fulfill({ status: 502 }), { times: 1 })
+    await press(button(page, /^(Done|Sign out)/))
+    await page.getByRole('heading', { name: /You have signed out|Open your own link/ }).waitFor()
+    assert.equal((await club.db.sql`select from plenum.home_pass`).count, 0)
     assert.deepEqual(await keptKeys(page), [])
   })
 

@@ -1,6 +1,4 @@
-import { documentMs, pause, request } from './request.ts'
-
-const againMs = 2000
+import { againMs, documentMs, pause, request } from './request.ts'
 
 /**
  * Reads the key behind the handle in `address`, or deletes the cookies of the member whose key is in it. Returns null if there is no cookie to read.

@@ -2,6 +2,7 @@
 const usualMs = 8000
 /** The server may need a while to put a long document together. */
 export const documentMs = 30_000
+export const againMs = 2000
 const readAttempts = 3
 
 export const pause = (milliseconds: number): Promise<void> =>
@@ -42,4 +43,12 @@ export async function read(address: string): Promise<Response> {
     } catch (error) {
       if (attempt === readAttempts) throw error
     }
+}
+
+/** Repeats a request until the server itself answers it. */
+export async function insist(address: string, init: Omit<RequestInit, 'signal'>): Promise<Response> {
+  for (; ; await pause(againMs)) {
+    const answer = await request(address, init, documentMs).catch(() => null)
+    if (answer && answer.status < 500) return answer
+  }
 }

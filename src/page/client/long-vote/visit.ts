@@ -3,7 +3,7 @@
 import { randomId } from '../kit/id.ts'
 import { askAboutCookie, deleteCookies } from '../kit/key-cookie.ts'
 import { hasHandle, withKey } from '../kit/key.ts'
-import { documentMs, request } from '../kit/request.ts'
+import { insist } from '../kit/request.ts'
 import type { Vault } from '../kit/vault.ts'
 import { codeAddress } from './addresses.ts'
 
@@ -15,16 +15,12 @@ export type Visit = Readonly<{ home: string | undefined; isOver: () => boolean; 
 
 type VisitState = Readonly<{ visit?: string; home?: string | undefined }>
 
-/** Returns where to go next. After a failure that is the member's page. */
+/** Returns where to go next. It waits for a server that is away, since nothing could sign out once the cookies are gone. */
 async function signOut(home: string): Promise<string> {
   const key = hasHandle(home) ? await askAboutCookie(home, 'read') : ''
   if (key === null) return home
-  const answer = await request(
-    `${withKey(home, key)}&to=out`,
-    { method: 'POST', keepalive: true },
-    documentMs,
-  ).catch(() => null)
-  const next = answer?.headers.get('content-location')
+  const answer = await insist(`${withKey(home, key)}&to=out`, { method: 'POST', keepalive: true })
+  const next = answer.headers.get('content-location')
   return next ? codeAddress + next : home
 }
 

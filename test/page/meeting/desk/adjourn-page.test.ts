@@ -76,6 +76,7 @@ suite('a break', { skip: noChromium }, async () => {
       motions: [{}],
     })
     await sql`insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting.id}, ${meeting.user(1)})`
+    await desk.getByText('1 of 2 present').waitFor()
     await askAll(await meeting.join(1, v1), { type: 'adjourn' }, { type: 'resume' })
     const answer = button(desk, 'Yes, I am back')
     await assertFits(desk, 'are-you-back-desk', answer)

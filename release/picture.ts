@@ -56,6 +56,14 @@ async function open(address: string, viewport: Size): Promise<Page> {
   return page
 }
 
+/** In the same browser, which has the key's cookie. */
+async function openBelow(page: Page, path: string, viewport: Size): Promise<Page> {
+  const tab = await page.context().newPage()
+  await tab.setViewportSize(viewport)
+  await tab.goto(`${page.url()}/${path}`)
+  return tab
+}
+
 async function openTab(link: Locator): Promise<Page> {
   const [tab] = await Promise.all([link.page().context().waitForEvent('page'), link.click()])
   return tab
@@ -128,7 +136,7 @@ async function evening(): Promise<void> {
   const demo = await startSample()
   const desk = await open(demo.chair, laptop)
   const member = await takePart(demo)
-  const screen = await open(`${member.url()}/hall`, laptop)
+  const screen = await openBelow(member, 'hall', laptop)
   const markYes = (page: Page): Promise<void> => page.getByRole('radio', { name: 'Yes', exact: true }).check()
   const voteYes = async (): Promise<void> => {
     for (const page of [member, desk]) {
@@ -199,7 +207,7 @@ async function evening(): Promise<void> {
   await goOn(desk, 'Next: the end of the meeting', 'Finish the meeting')
   await member.getByText('Check code').first().waitFor()
 
-  const minutes = await open(`${member.url()}/minutes?form=short`, { width: 1160, height: 900 })
+  const minutes = await openBelow(member, 'minutes?form=short', { width: 1160, height: 900 })
   await take('assembly-minutes', minutes)
   await takePrinted('minutes-sheet', minutes)
   await minutes.getByRole('link', { name: 'Check these minutes' }).click()

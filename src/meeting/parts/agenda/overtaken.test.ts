@@ -199,8 +199,6 @@ for (const end of ['.', '!', ';']) {
   const [original, present] = [worded(20, 'It is due in May.'), worded(25)]
   const text = worded(30, 'It is due in May.')
   const reword = (words) => ({ type: 'reword', item: 3, original: present, text: words })
-  test(`the proposed wording keeps what was carried after “20${end}”`, () =>
-    assert.equal(againstPresent(present, { original, text }), worded(30)))
   testMeetings(
     `no rewording replaces what was carried after “20${end}”`,
     [
@@ -215,3 +213,10 @@ for (const end of ['.', '!', ';']) {
     ],
   )
 }
+
+test('the proposed wording mixes no date from two amendments', () => {
+  const [original, present, text] = ['1. Januar', '31. März', '15. Januar'].map(
+    (day) => `Er ist am ${day} fällig.`,
+  )
+  assert.equal(againstPresent(present, { original, text }), text)
+})

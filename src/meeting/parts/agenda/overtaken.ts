@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
 import { changeItem, isOn, itemOf, noItem, type Patch } from './items.ts'
-import { againstPresent, isOvertaken, presentText, withMoversSentences } from './standing/clashes.ts'
+import { isOvertaken, leastAgainstPresent, presentText, withMoversSentences } from './standing/clashes.ts'
 import { sentencesIn } from './standing/sentences.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
@@ -19,7 +19,7 @@ const statementsIn = (text: string): string[] => sentencesIn(text.replaceAll(/[!
 function goesBeyond(amendment: Item, present: string, text: string): boolean {
   if (text === withMoversSentences(present, amendment)) return false
   const had = statementsIn(present)
-  const moved = statementsIn(againstPresent(present, amendment))
+  const moved = statementsIn(leastAgainstPresent(present, amendment))
   const worded = statementsIn(text)
   const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
   return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))

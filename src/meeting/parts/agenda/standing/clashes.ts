@@ -30,7 +30,7 @@ function sentencesOf(text: string): string[] {
   return [...parts, text.slice(start)]
 }
 
-/** The same, but an end that is in doubt counts as one, so that a mover's words displace as little as they can. */
+/** The same, but an end that is in doubt counts as one. */
 const shortestSentencesOf = (text: string): string[] => text.split(/([.!?;](?:\s+|$)|\n+)/)
 
 function sentenceEdits(before: string, after: string, split = sentencesOf): Edit[] {
@@ -101,6 +101,11 @@ export function isOvertaken(present: string, amendment: Amendment): boolean {
 
 /** The present text as an amendment would leave it. Where both have changed the same words, the mover's sentences stand. */
 export function againstPresent(present: string, { original = present, text }: Amendment): string {
+  return asAmended(present, { original, text }) ?? withMoversSentences(present, { original, text })
+}
+
+/** The same, with as few of the mover's words as can be. It may mix two wordings, so it is only to compare with. */
+export function leastAgainstPresent(present: string, { original = present, text }: Amendment): string {
   return (
     asAmended(present, { original, text }) ??
     withMoversSentences(present, { original, text }, shortestSentencesOf)

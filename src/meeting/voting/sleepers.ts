@@ -50,14 +50,17 @@ export const lostVoters = (meeting: Meeting): MemberId[] => [
   ),
 ]
 
-/** At the opening and after a long break, those who looked at the page long ago are no sleepers, nor are those whose proxy's holder is here. */
+/** Those who looked at the page too long ago to be on their way. */
+export const longAsleep = (meeting: Meeting, now: Millis): MemberId[] =>
+  Array.from(meeting.departed.values())
+    .filter(({ asleepSince = Infinity }) => asleepSince < now - arrivingMs)
+    .map(({ id }) => id)
+
+/** At the opening they are no sleepers, nor are those whose proxy's holder is here. */
 export function forgetVisitors(meeting: Meeting, now: Millis): Change {
   const people = peopleIn(meeting)
-  const isRepresented = (id: MemberId): boolean => typeof standingOf(people, id) === 'number'
-  const visitors = Array.from(meeting.departed.values())
-    .filter(({ id, asleepSince = Infinity }) => asleepSince < now - arrivingMs || isRepresented(id))
-    .map(({ id }) => id)
-  return stopAwaiting(meeting, visitors)
+  const represented = [...meeting.departed.keys()].filter((id) => typeof standingOf(people, id) === 'number')
+  return stopAwaiting(meeting, new Set([...longAsleep(meeting, now), ...represented]))
 }
 
 /** Does that in the change which opens a meeting without rules. An assembly does it as its roll is fixed. */

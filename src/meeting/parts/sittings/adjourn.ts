@@ -5,7 +5,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { changeIn } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
 import { type Attendee, type InAssembly, isAdjourned, mayHaveAdjourned } from '../../model/view.ts'
-import { forgetVisitors } from '../../voting/sleepers.ts'
+import { longAsleep, stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { floor } from '../floor/floor.ts'
 import { checkOut } from '../hall/door.ts'
@@ -46,6 +46,6 @@ export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change |
     comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
     // Phones are locked in every break. Only a long one ends like the time before the opening.
-    now - adjournedAt < longBreakMs ? null : forgetVisitors(meeting, now),
+    now - adjournedAt < longBreakMs ? null : stopAwaiting(meeting, longAsleep(meeting, now)),
   )
 }

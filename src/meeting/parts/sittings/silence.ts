@@ -13,7 +13,7 @@ import { systemLine } from '../../model/lines.ts'
 import type { Due, WallAt } from '../../model/part.ts'
 import { invalid, missing, refuse } from '../../model/rejections.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
-import { forgetVisitors } from '../../voting/sleepers.ts'
+import { longAsleep, stopAwaiting } from '../../voting/sleepers.ts'
 import { isTypedUp } from '../details/typed-up.ts'
 import { checkOut } from '../hall/door.ts'
 import { endSpeech, stored, together } from './adjourn.ts'
@@ -80,7 +80,7 @@ export function answerSilence(
     endSpeech(meeting, by, now),
     lapseBy(meeting, adjournedAt, now),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),
-    forgetVisitors(meeting, now),
+    stopAwaiting(meeting, longAsleep(meeting, now)),
   )
 }
 

@@ -123,6 +123,13 @@ const night = [adjourn, hours(6), resume]
 const forgotten = { type: 'wasadjourned', yes: true }
 
 testMeetings(
+  'a phone of the morning is awaited although its member’s proxy was checked in the day before',
+  [revoking, opens(1), open, proxy(3, 4), inHall(4)],
+  [[hours(12), opens(3), sleeps(3), forgotten, put(), bothVote, { isRunning: true }]],
+  observe,
+)
+
+testMeetings(
   'after a long break, votes wait only for phones that were locked just before its end',
   [opens(1), opens(3), open],
   [

@@ -203,14 +203,23 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     assert.deepEqual(await keptKeys(page), [])
   })
 
-  test('signing out on a ballot is repeated until the server answers', async (t) => {
-    const { club, page } = await signInToVote(t, { mayComplain: /status of 502/ })
+  test('signing out on a ballot is repeated until the server has done it, also after a reload', async (t) => {
+    const { club, page } = await signInToVote(t, { mayComplain: /Failed to load resource/ })
     await press(radio(page, 'Yes'))
     await press(button(page, /^Review/))
     await press(button(page, 'Send my vote'))
-    await page.route(/to=out/, (route) => route.fulfill({ status: 502 }), { times: 1 })
+    const address = page.url()
+    await page.route(/to=out/, (route) => route.fulfill({ status: 404 }))
     await press(button(page, /^(Done|Sign out)/))
-    await page.getByRole('heading', { name: /You have signed out|Open your own link/ }).waitFor()
+    await page.getByText('Signing you out').waitFor()
+    await lookAt(page, 'signing-out')
+    // The browser's page of an error leaves the entry of the history without its state.
+    await page.evaluate(`history.replaceState(null, '')`)
+    await page.reload()
+    await assertInSight(page.getByText('Signing you out'))
+    assert.equal(page.url(), address)
+    await page.unroute(/to=out/)
+    await page.getByRole('heading', { name: 'You have signed out' }).waitFor()
     assert.equal((await club.db.sql`select from plenum.home_pass`).count, 0)
     assert.deepEqual(await keptKeys(page), [])
   })

@@ -45,10 +45,10 @@ export async function read(address: string): Promise<Response> {
     }
 }
 
-/** Repeats a request until the server itself answers it. */
+/** Repeats a request until it succeeds. */
 export async function insist(address: string, init: Omit<RequestInit, 'signal'>): Promise<Response> {
   for (; ; await pause(againMs)) {
     const answer = await request(address, init, documentMs).catch(() => null)
-    if (answer && answer.status < 500) return answer
+    if (answer?.ok) return answer
   }
 }

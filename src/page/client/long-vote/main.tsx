@@ -5,7 +5,7 @@ import { openVault } from '../kit/vault.ts'
 import { pagePath } from '../live/addresses.ts'
 import { linkPath } from './addresses.ts'
 import { VoteClient } from './client.ts'
-import { VotePage } from './page.tsx'
+import { Leaving, VotePage } from './page.tsx'
 import { t } from './texts.ts'
 import { openVisit } from './visit.ts'
 
@@ -15,7 +15,7 @@ const page = document.getElementById('page') as HTMLElement
 const client = new VoteClient(withKey(linkPath), () => draw())
 const visit = openVisit(vault, () => draw())
 const draw = (): void =>
-  render(visit?.isOver() ? null : <VotePage client={client} vault={vault} visit={visit} />, page)
+  render(visit?.isOver() ? <Leaving /> : <VotePage client={client} vault={vault} visit={visit} />, page)
 
 document.documentElement.lang = t.language
 keepFocus()

@@ -54,3 +54,17 @@ export function VotePage({ client, vault, visit }: Omit<VoteProps, 'data'>): JSX
     </>
   )
 }
+
+export function Leaving(): JSX.Element {
+  useEffect(() => void (document.title = t('title')), [])
+  return (
+    <>
+      <MemberHeader association={undefined} title={t('title')} />
+      <main class="step vote">
+        <Standing sign="wait" word={t('leaving')}>
+          <p>{t('leaving.more')}</p>
+        </Standing>
+      </main>
+    </>
+  )
+}

@@ -7,7 +7,9 @@ import { insist } from '../kit/request.ts'
 import type { Vault } from '../kit/vault.ts'
 import { codeAddress } from './addresses.ts'
 
-const storageKey = 'plenum:visit'
+const presentKey = 'plenum:visit'
+/** Holds a visit until the server has ended it, since a reload that fails empties the history's entry. */
+const closingKey = `plenum:closing:${location.pathname}`
 const mark = /[#&](?:code|pass=([\w-]+))$/
 
 /** `home` is the address of the member's page, if they have signed in. */
@@ -28,39 +30,42 @@ async function signOut(home: string): Promise<string> {
 async function closeVisit(home: string | undefined): Promise<string> {
   const next = home ? await signOut(home) : codeAddress
   if (hasHandle()) await deleteCookies(withKey(location.pathname))
+  store(closingKey, '')
   return next
 }
 
 /** Without storage a visit does not outlast a reload. */
-function readPresent(): string | null {
+function read(key: string): string | null {
   try {
-    return sessionStorage.getItem(storageKey)
+    return sessionStorage.getItem(key)
   } catch {
     return null
   }
 }
 
-function storePresent(id: string): void {
+function store(key: string, value: string): void {
   try {
-    sessionStorage.setItem(storageKey, id)
+    sessionStorage.setItem(key, value)
   } catch {
-    // See `readPresent`.
+    // See `read`.
   }
 }
 
 /** Null unless the member came by a code or a sign-in. `changed` is called when the visit is over, and the page has to go. */
 export function openVisit(vault: Vault, changed: () => void): Visit | null {
   const [isNew, pass] = mark.exec(location.hash) ?? []
+  const closing = isNew ? null : read(closingKey)
   const state: VisitState = isNew
     ? { visit: randomId(), home: pass && `${codeAddress}?list=${pass}` }
-    : ((history.state as VisitState | null) ?? {})
+    : (((closing ? JSON.parse(closing) : history.state) as VisitState | null) ?? {})
   const { visit: id, home } = state
   if (id === undefined) return null
   if (isNew) {
-    storePresent(id)
+    store(presentKey, id)
+    store(closingKey, '')
     history.replaceState(state, '', location.href.replace(mark, ''))
   }
-  let isOver = !isNew && readPresent() !== id
+  let isOver = !isNew && read(presentKey) !== id
   const exit = home ?? codeAddress
   const leave = (next: Promise<string> = Promise.resolve(exit)): void => {
     isOver = true
@@ -68,16 +73,18 @@ export function openVisit(vault: Vault, changed: () => void): Visit | null {
     changed()
     void next.then((address) => location.replace(address))
   }
-  if (isOver) location.replace(exit)
+  if (closing) void closeVisit(home).then((address) => location.replace(address))
+  else if (isOver) location.replace(exit)
   // A browser may keep the whole page, and show it again on Back.
   addEventListener('pageshow', ({ persisted }) => {
-    if (persisted && readPresent() !== id) leave()
+    if (persisted && read(presentKey) !== id) leave()
   })
   return {
     home,
     isOver: () => isOver,
     end(): void {
-      storePresent('')
+      store(presentKey, '')
+      store(closingKey, JSON.stringify(state))
       for (const name of vault.names()) vault.write(name, null)
       // This drops the entries ahead, such as that of a paper which was opened with the member's key.
       history.pushState(state, '')

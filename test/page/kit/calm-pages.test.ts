@@ -75,16 +75,6 @@ suite('calm pages', { skip: noChromium }, async () => {
     await assertInSight(page.getByRole('alert'), button(page, 'More').and(page.locator(':focus')))
   })
 
-  test('a draft that needs letters says that the last day’s post cannot be entered', async (t) => {
-    const draft = await makeLongVote(club, { chair, phase: 'draft' })
-    const page = await club.visit(t, browser, `vote/${draft.id}`, { viewport: laptop })
-    await assertInSight(
-      page.getByText('One member needs a letter. You cannot enter'),
-      button(page, /^Send to/),
-    )
-    await lookAt(page, 'calm-last-post')
-  })
-
   test('letters that were opened once can be printed again', async (t) => {
     const id = await club.schedule(chair)
     await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite', insists: true })

@@ -104,6 +104,7 @@ suite('members’ pages pass axe and fit a phone', { skip: noChromium }, async (
       await ranked.end()
       const page = await open(t, `${await ranked.pathOf(bo)}/vote`)
       await page.getByRole('heading', { name: 'Board' }).first().waitFor()
+      await page.evaluate('scrollTo(0, document.scrollingElement.scrollHeight)')
       await check(page, 'ranked-result')
     })
   }

@@ -163,6 +163,8 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const { question, voters, by, opened, ended, ending } = poll
   const hasNoCount = isUncounted(poll.decision?.outcome)
   const tally = hasNoCount ? null : poll.tally
+  // A count in the hall ends a vote although some there have cast none.
+  const isEndingSaid = !hasNoCount && (ending !== 'voted' || voters >= (present ?? 0))
   // Show seconds if start and end are in the same minute.
   const [clock, moment] =
     ended !== null && minuteOf(ended) === minuteOf(opened)
@@ -172,7 +174,7 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
 <figcaption><p class="number">${words('poll', { number: formats.number(poll.decision?.number ?? number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
-${hasNoCount ? null : tally === null ? answerList(poll, words) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${hasNoCount ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
+${hasNoCount ? null : tally === null ? answerList(poll, words) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${isEndingSaid ? words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`) : null}${
     tally === null
       ? null
       : ` ${present === null ? words('voters', { n: voters }) : words('votersOf', { n: voters, present })}`

@@ -308,7 +308,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     assert.match(readable((await plenum.get(pathOf(meeting, 'record'))).body), /1 member voted\./)
     await sql`delete from plenum.attendance`
     const none = (await plenum.get(pathOf(meeting, 'record'))).body
-    assert.ok(!none.includes('id="present"') && !none.includes('>Present<'))
+    assert.ok(!none.includes('id="present"') && !none.includes('>Connected<'))
   })
 
   test("a reopened meeting's record runs from the first opening to the last end, in time order", async (t) => {

@@ -187,6 +187,7 @@ const released = [
   '69941dd21c4b93e9',
   '4b57387b22ba3f34',
   'b682802d7c6522e4',
+  '440e8f2666ef19dd',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

@@ -405,6 +405,8 @@ const migrations: Migrations = {
     taken_at timestamptz not null,
     primary key (meeting_id, member_id)
   )`,
+  // Only 0.9.0 uses it, whose nodes serve on while an upgrade replaces them. The next release can drop it.
+  179: 'alter table plenum.poll add awaits_sleepers boolean not null default true',
 }
 
 const site: ForeignTables = {

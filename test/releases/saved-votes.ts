@@ -28,7 +28,10 @@ export const schemaOf080 = 158
 /** That release brought offices and the club rules. */
 export const schemaOf090 = 163
 
-const lastSchema = schemaOf090
+/** That release brought adjournments, substitutes, and postal ballots in the box. */
+export const schemaOf0100 = 179
+
+const lastSchema = schemaOf0100
 
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'

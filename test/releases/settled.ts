@@ -5,13 +5,22 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { houseRules } from '../support/assembly.ts'
 import type { Association } from '../support/association.ts'
 import { decisionsOf } from '../support/decisions.ts'
+import { makeElection } from '../support/election.ts'
 import { election, makeLongVote, motion } from '../support/long-vote.ts'
 import { give } from '../support/officers.ts'
+import { enterPost, totals } from '../support/postal.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { connectProgram } from '../support/program.ts'
 import { motion as item, RealMeeting, report, subItems } from '../support/real-meeting.ts'
 import { until } from '../support/until.ts'
-import { schemaOf050, schemaOf060, schemaOf070, schemaOf080, schemaOf090 } from './saved-votes.ts'
+import {
+  schemaOf050,
+  schemaOf060,
+  schemaOf070,
+  schemaOf080,
+  schemaOf090,
+  schemaOf0100,
+} from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
 import { readStanding } from './statements.ts'
 
@@ -118,7 +127,7 @@ async function closeVote(club: Association, { Ada, Bo, Cy, Di, Fay, Gus }: Ids):
   for (const member of [Ada, Bo]) await vote.cast(member, yes, [1, 1, 0])
   for (const member of [Cy, Di]) await vote.cast(member, no, [1, 0, 0])
   await enterForm(vote, Fay, yes, [1, 1, 0])
-  await vote.timeUp()
+  await vote.close()
   await vote.reaches('counted')
   await vote.desk('passover', { item: 2, name: 'Pia', cause: 'declined', reason: 'She is getting divorced' })
   await vote.desk('announce', {})
@@ -326,6 +335,49 @@ async function onlineMeeting(club: Association, ids: Ids): Promise<number> {
   return meeting.id
 }
 
+/** Competing amendments, a recommendation, a break and a substitute. This needs a release from 0.10.0 on. */
+async function congress(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  const original = 'The course has 10 places. It is held in May.'
+  const agenda = [item('Course', original), item('Regatta', 'We hold a regatta.')]
+  await meeting.call(agenda, {}, { title: 'Congress', zone: 'UTC' })
+  const withPlaces = (places: number) => original.replace('10', String(places))
+  await meeting.on('Course', 'amend', { original, text: withPlaces(20), title: 'Twenty', mover: 'Cy' })
+  await meeting.on('Course', 'amend', { original, text: withPlaces(15), title: 'Fifteen', mover: 'Di' })
+  await meeting.on('Regatta', 'item', { recommends: 'reject', recommendedBy: 'the board' })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay')
+  await meeting.give({ type: 'roll', user: ids.Gus, entitled: false, reason: 'He is a substitute' })
+  await meeting.hands('Twenty', [4, 2, 0], { purpose: 'amendment' })
+  await meeting.on('Course', 'item', { text: withPlaces(20) })
+  await meeting.on('Fifteen', 'fall')
+  await meeting.hands('Course', [5, 1, 0], { purpose: 'motion' })
+  await meeting.give({ type: 'adjourn' })
+  await nextSecond()
+  await meeting.give({ type: 'resume' }, { type: 'roll', user: ids.Gus, entitled: true, replaces: ids.Fay })
+  await meeting.arrive('Ada', 'Bo', 'Cy', 'Di', 'Gus')
+  await meeting.hands('Regatta', [3, 2, 0], { purpose: 'motion' })
+  await meeting.finish()
+  return meeting.id
+}
+
+/** Two postal ballots in the box decide, in `plenum-minutes-9`. This needs a release from 0.10.0 on. */
+async function postalVote(club: Association, { Ada, Bo, Cy, Di, Ed, Fay, Gus }: Ids): Promise<number> {
+  const people = await makeElection(club, {
+    chair: Ada,
+    meeting: { title: 'Trailer' },
+    questions: [motion('Buy a trailer?')],
+    terms: { byPost: true },
+  })
+  const { vote } = people
+  await invite(club, vote.id)
+  for (const member of [Ada, Bo]) await people.cast(member, yes)
+  for (const member of [Cy, Di, Ed]) await people.cast(member, no)
+  const version = await enterPost(vote, [Fay, Gus], totals([2, 0, 0]))
+  await vote.desk('postconfirm', { version })
+  await vote.reaches('over')
+  return vote.id
+}
+
 /** Stores an office and the club rules. This needs a release from 0.9.0 on. */
 async function storeStanding(club: Association, ids: Ids) {
   const { id } = await club.ok('POST', '/groups', { name: 'Auditors', members: [] })
@@ -387,6 +439,8 @@ export async function settle(club: Association, schema: number) {
     ...(schema >= schemaOf070 ? [await publish(club, await rewordedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf080 ? [await publish(club, await contestedMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf090 ? [await publish(club, await onlineMeeting(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf0100 ? [await publish(club, await congress(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf0100 ? [await publish(club, await postalVote(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
   const standing = schema >= schemaOf090 ? await storeStanding(club, ids) : undefined

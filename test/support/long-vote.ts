@@ -122,11 +122,16 @@ export class LongVote {
       update plenum.long_vote set until = now() where meeting_id = ${this.id}`
   }
 
-  /** Lets the closing time come, says that no more forms have arrived, and waits for the signed minutes. */
-  async end(): Promise<DeskData> {
+  /** Lets the closing time come, and says that no more forms have arrived. */
+  async close(): Promise<void> {
     await this.timeUp()
     await until('the vote has closed', async () => (await this.phase()) !== 'open', 20_000)
     if ((await this.phase()) === 'collecting') await this.desk('count', {})
+  }
+
+  /** Closes the vote, and waits for the signed minutes. */
+  async end(): Promise<DeskData> {
+    await this.close()
     await this.reaches('over')
     return await this.desk()
   }

@@ -8,8 +8,8 @@
 #     podman build --pull=always --format docker --tag localhost/plenum-data --target data .
 #
 # --format docker keeps HEALTHCHECK, which the OCI format lacks. With Docker, pass --file Containerfile instead.
-ARG BUILD_IMAGE=docker.io/library/node:24-trixie-slim
-ARG NODE_IMAGE=gcr.io/distroless/nodejs24-debian13
+ARG BUILD_IMAGE=docker.io/library/node:26-trixie-slim
+ARG NODE_IMAGE=gcr.io/distroless/nodejs26-debian13
 ARG DENO_IMAGE=docker.io/denoland/deno:distroless-2.9.5
 ARG POSTGRES_IMAGE=docker.io/library/postgres:18-trixie
 

@@ -1,7 +1,7 @@
 // The fields of the declared routes. Those of a request come from its schema, and those of an answer from its type.
 
 import { fileURLToPath } from 'node:url'
-import { API, type Checker, type Project, type Type } from 'typescript/unstable/sync'
+import { API, type Checker, type Project, type Type } from 'typescript/sync'
 import type { Route } from '../src/access/route.ts'
 import { pageTable } from '../src/association/api/join/table.ts'
 import { organiserTable } from '../src/association/api/table.ts'
@@ -136,7 +136,7 @@ const describeRoute = (route: Route<never>, answer: Field[] = []): DescribedRout
 export function describeRoutes(): Record<'organiser' | 'meeting' | 'program' | 'page', DescribedRoute[]> {
   const api = new API({ cwd: fileOf('') })
   try {
-    const [project] = api.updateSnapshot({ openProjects: [fileOf('tsconfig.source.json')] }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [fileOf('tsconfig.source.json')] }).getProjects()
     if (!project) throw new Error('TypeScript could not open the project')
     return {
       organiser: describeTable(project, organiserTable, 'src/association/api/table.ts', 'OrganiserApi'),

@@ -24,7 +24,7 @@ import { isSummary, Tally } from './support/tally.ts'
 import { Watchdog } from './support/watchdog.ts'
 
 /** The variables that name the runtimes which `npm ci` does not bring. */
-const hostVariables = { newest: 'PLENUM_NEWEST_NODE', oldest: 'PLENUM_OLDEST_DENO' }
+const hostVariables = { oldest: 'PLENUM_OLDEST_DENO' }
 
 /** A job fails if no test begins or ends for this long. The tests' own timeouts are shorter, and their errors say more. */
 const maxSilenceSeconds = 300

@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: ${{ inputs.all && 360 || 120 }}
     # .ci/run installs Debian's packages as root. Some tests make mounts and network namespaces.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged --shm-size 1g
     steps:
       - uses: actions/checkout@v5
@@ -28,5 +28,4 @@ jobs:
           persist-credentials: false
       # The checkout and the home folder belong to the runner's user, which git and Firefox refuse.
       - run: chown -R root . "$HOME"
-      - run: npm install --global npm@11
       - run: .ci/run ${{ inputs.all && '--all' || '' }}

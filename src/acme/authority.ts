@@ -1,4 +1,4 @@
-import { createPublicKey, type JsonWebKey, type KeyObject } from 'node:crypto'
+import { createPublicKey, type KeyObject } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { JWK } from 'jose'
 import { calculateJwkThumbprint } from 'jose/jwk/thumbprint'
@@ -46,7 +46,7 @@ type Answer = Awaited<ReturnType<typeof call>>
 export type RenewalWindow = Readonly<{ start: number; end: number; askAgainAt: number }>
 
 function publicJwk(key: KeyObject): JWK {
-  const { kty, crv, x, y }: JsonWebKey = createPublicKey(key).export({ format: 'jwk' })
+  const { kty, crv, x, y } = createPublicKey(key).export({ format: 'jwk' })
   return { kty, crv, x, y } as JWK
 }
 

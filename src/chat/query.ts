@@ -46,7 +46,7 @@ const Query = v.object({
 })
 
 /** Parses the query string of a client's upgrade request. */
-export function parseQuery(query: Record<string, string>): ChatQuery | Rejection {
+export function parseQuery(query: Record<string, string | undefined>): ChatQuery | Rejection {
   const parsed = v.safeParse(Query, query, { abortEarly: true })
   if (!parsed.success) return reject(parsed.issues[0].message)
   const { session_key: key, ids, ...history } = parsed.output

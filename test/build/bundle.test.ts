@@ -147,7 +147,7 @@ suite('the bundle', { concurrency: 4 }, () => {
           `Deno ${deno}`,
           `Object.defineProperty(Deno, 'version', { value: { deno: '${deno}' } })`,
         ])
-      : ['18.20.4', '16.20.2', '8.0.0'].map((node) => [
+      : ['24.13.0', '20.20.2', '8.0.0'].map((node) => [
           `Node ${node}`,
           `Object.defineProperty(process, 'versions', { value: { node: '${node}' } })`,
         ])) {
@@ -156,7 +156,7 @@ suite('the bundle', { concurrency: 4 }, () => {
       assert.deepEqual(await runPlenum(['--version'], { runtimeFlags }), {
         code: 1,
         stdout: '',
-        stderr: `plenum needs Node 20 or newer, or Deno 2.8 or newer; this is ${found}`,
+        stderr: `plenum needs Node 26 or newer, or Deno 2.8 or newer; this is ${found}`,
       })
     }
   })

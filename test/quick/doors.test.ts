@@ -1,4 +1,3 @@
-// runner: newest
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { after, test } from 'node:test'

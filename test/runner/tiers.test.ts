@@ -37,7 +37,7 @@ test('every folder of test/tiers.ts has a test, and every mark is known', () => 
     Object.keys(fileTiers).filter((file) => !files.includes(file)),
     [],
   )
-  assert.deepEqual(new Set(files.flatMap(marksOf)), new Set(['deno', 'newest', 'slow']))
+  assert.deepEqual(new Set(files.flatMap(marksOf)), new Set(['deno', 'slow']))
 })
 
 test('--all runs every file once on Node, and both tiers on the other runtimes', () => {

@@ -1,4 +1,4 @@
-// runner: deno, newest
+// runner: deno
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -14,7 +14,7 @@ import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/process/tether.ts'
 import { BehavedMembers } from '../support/behaved-members.ts'
 import { createAssociation, createDatabase, createMeeting } from '../support/database.ts'
-import { currentRuntime, denoBinary, startPlenum, nodeBinary } from '../support/server.ts'
+import { currentRuntime, denoBinary, startPlenum } from '../support/server.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { clientFrame, openRaw, openRawWebSocket, upgradeRequest } from '../support/raw-connection.ts'
 import type { RawWebSocket } from '../support/raw-connection.ts'
@@ -58,7 +58,7 @@ after(async () => {
 /** Starts the server without guards, attacks it, and returns whether it survived. */
 async function unguardedSurvives(attack: (port: number) => Promise<void>, dyingMs = 5000): Promise<boolean> {
   const port = await freePort()
-  const [file, args] = isDeno ? [denoBinary, ['run', '--quiet', '-A']] : [nodeBinary(), []]
+  const [file, args] = isDeno ? [denoBinary, ['run', '--quiet', '-A']] : [process.execPath, []]
   const child = spawn(file, [...args, unguardedBundle, String(port)], { stdio: ['ignore', 'pipe', 'ignore'] })
   tether(child, 'KILL')
   const exited = once(child, 'exit').then(() => false)

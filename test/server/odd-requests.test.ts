@@ -1,4 +1,4 @@
-// runner: deno, newest
+// runner: deno
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { createDatabase } from '../support/database.ts'

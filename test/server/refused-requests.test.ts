@@ -1,4 +1,3 @@
-// runner: newest
 import assert from 'node:assert/strict'
 import { connect, type Socket } from 'node:net'
 import { randomBytes } from 'node:crypto'

@@ -1,4 +1,3 @@
-// runner: newest
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { after, test } from 'node:test'

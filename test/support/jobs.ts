@@ -3,9 +3,9 @@ import { basename, dirname, join } from 'node:path'
 import { fileTiers, folderTiers, runtimesFolder, type Tier } from '../tiers.ts'
 import type { Runtime } from './server.ts'
 
-/** What the server runs on. `newest` is a Node other than the one that runs the tests, and `oldest` the oldest Deno that is supported. */
-export type Host = Runtime | 'newest' | 'oldest'
-export const hosts: readonly Host[] = ['node', 'deno', 'newest', 'oldest']
+/** What the server runs on. `oldest` is the oldest Deno that is supported. */
+export type Host = Runtime | 'oldest'
+export const hosts: readonly Host[] = ['node', 'deno', 'oldest']
 
 export type Choice = Readonly<{
   /** `first` includes `quick`. `named` is the files that have a pattern in their path. For `failed` the patterns are names of runs. */
@@ -37,7 +37,7 @@ const needsOwnProcess = /createCluster|mock\.timers|simulated-nodes/
 const mentions = (file: string, pattern: RegExp): boolean => pattern.test(readFileSync(file, 'utf8'))
 const isUnit = (file: string): boolean => file.startsWith('src/')
 
-/** The words of a first line such as `// runner: deno, newest`: further runtimes for the second tier, or `slow`. */
+/** The words of a first line such as `// runner: deno`: further runtimes for the second tier, or `slow`. */
 export const marksOf = (file: string): string[] =>
   /^\/\/ runner: (.+)/.exec(readFileSync(file, 'utf8'))?.[1].split(', ') ?? []
 
@@ -116,7 +116,6 @@ function isChosen(file: string, host: Host, { scope, patterns, runtime = 'node' 
 const hostNames: Record<Host, string> = {
   node: 'node',
   deno: 'deno',
-  newest: 'the newest Node',
   oldest: 'the oldest Deno',
 }
 

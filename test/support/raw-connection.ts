@@ -12,7 +12,7 @@ export class RawConnection {
 
   constructor(socket: Socket) {
     this.socket = socket
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.#chunks.push(chunk)
       this.#wake()
     })

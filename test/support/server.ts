@@ -294,23 +294,17 @@ export function currentRuntime(): Runtime {
   return ['deno', 'oldest'].includes(process.env['PLENUM_RUNTIME'] ?? '') ? 'deno' : 'node'
 }
 
-/** The Node that runs the server: with `--runtime newest` it is not the one that runs the tests. */
-export function nodeBinary(): string {
-  const { PLENUM_RUNTIME, PLENUM_NEWEST_NODE } = process.env
-  return (PLENUM_RUNTIME === 'newest' && PLENUM_NEWEST_NODE) || process.execPath
-}
-
-/** What makes Node start the server from the runner's code cache, if that is of this bundle and this Node. */
+/** What makes Node start the server from the runner's code cache, if that is of this bundle. */
 function cacheArguments(bundle: string): string[] {
   const cache = process.env['PLENUM_TEST_CODE_CACHE']
-  return cache && bundle === builtBundle && nodeBinary() === process.execPath ? [fromCache, cache] : []
+  return cache && bundle === builtBundle ? [fromCache, cache] : []
 }
 
 export function launch(args: string[], options: LaunchOptions): ChildProcess {
   const { bundle = builtBundle, passedSockets = [], passedNames, descriptors } = options
   const isDeno = (options.runtime ?? currentRuntime()) === 'deno'
   const command = [
-    ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [nodeBinary()]),
+    ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [process.execPath]),
     ...(options.runtimeFlags ?? (isDeno ? denoPermissions : [])),
     ...(isDeno ? [] : cacheArguments(bundle)),
     bundle,

@@ -101,7 +101,7 @@ export class SourceProcess {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      target: 'node20',
+      target: 'node26',
       alias: Object.fromEntries(
         builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),
       ),

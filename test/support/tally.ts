@@ -24,7 +24,6 @@ const machineLimits = [
   'only root on Linux can have a root of its own',
   'podman is tried as root only',
   "the PATH has no newer PostgreSQL than the system's",
-  'PLENUM_NEWEST_NODE is not set',
   'PLENUM_BALLOTS is not set',
 ]
 

@@ -1,5 +1,5 @@
 // Turns the bytes of a file into text, and guesses no encoding. It has no I/O, and runs in browsers too.
-// Node 20's own decoder loses "€" and "Š" in Windows-1252. Pages get the browser's (`browser` in package.json).
+// Pages get the browser's decoder (`browser` in package.json).
 import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
 
 /** What is wrong with a file, for pages that say it in their own language. */

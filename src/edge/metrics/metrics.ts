@@ -1,8 +1,9 @@
 import { Hono } from 'hono'
-import Counter from 'prom-client/lib/counter.js'
-import Gauge from 'prom-client/lib/gauge.js'
-import Histogram from 'prom-client/lib/histogram.js'
-import Registry from 'prom-client/lib/registry.js'
+import type { LabelValues } from '@prometheus-io/client'
+import Counter from '@prometheus-io/client/lib/counter.js'
+import Gauge from '@prometheus-io/client/lib/gauge.js'
+import Histogram from '@prometheus-io/client/lib/histogram.js'
+import Registry from '@prometheus-io/client/lib/registry.js'
 import type { ServerEntry } from '../log/events.ts'
 import type { LogEntry } from '../log/log.ts'
 import { memoryInUse } from './memory.ts'
@@ -37,7 +38,7 @@ export type Metrics<Name extends string = string> = {
   counted(name: Name, labels: Readonly<Record<string, string>>): void
 }
 
-type Setter<Label extends string> = (value: number, labels?: Partial<Record<Label, string>>) => void
+type Setter<Label extends string> = (value: number, labels?: LabelValues<Label>) => void
 
 const seconds = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10]
 /** These start at 0, because a rate alert misses the first sample of a new series. */

@@ -1,10 +1,9 @@
-import { EventEmitter } from 'node:events'
 import { STATUS_CODES, type IncomingMessage, type Server } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { HttpBindings, ServerType } from '@hono/node-server'
 import { createNodeWebSocket } from '@hono/node-ws'
 import type { Context, Hono } from 'hono'
-import { WebSocket, type WebSocketServer } from 'ws'
+import type { WebSocketServer } from 'ws'
 import { type Log, stackOf } from '../log/log.ts'
 import { plainReader, wantsWebSocket } from './reread.ts'
 import { Connection } from './socket.ts'
@@ -31,15 +30,15 @@ export type WebSocketOptions = {
 type Upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer) => Promise<void>
 
 /**
- * Adds websockets to a Hono app through @hono/node-ws, with the checks that it lacks: each one in `guard` stops a
- * request that would end the process or leak memory. The first of `subprotocols` that the client offers is chosen.
+ * Adds websockets to a Hono app through @hono/node-ws, with the checks and limits that it lacks.
+ * The first of `subprotocols` that the client offers is chosen.
  */
 export function createWebSockets(
   app: Hono,
   log: Log,
   { subprotocols, maxFrames, refused }: WebSocketOptions,
 ): { upgradeWebSocket: UpgradeWebSocket; attach: (server: ServerType) => void } {
-  const adapter = createNodeWebSocket({ app: withLightRequests(app) })
+  const adapter = createNodeWebSocket({ app: withLightRequests(app), baseUrl: 'http://localhost' })
   Object.assign(adapter.wss.options, {
     closeTimeout: closeTimeoutMs,
     perMessageDeflate: false,
@@ -53,13 +52,14 @@ export function createWebSockets(
   })
   // Disable client tracking, which is unused and costs a listener per connection.
   Object.assign(adapter.wss, { clients: undefined })
-  forgetFailedUpgrades(adapter.wss)
+  // From then on, `ws` listens for errors itself.
+  adapter.wss.on('connection', (_ws, request) => request.socket.off('error', destroy))
   limitFrames(adapter.wss, maxFrames)
 
   return {
     upgradeWebSocket: adapter.upgradeWebSocket,
     attach(server) {
-      // Node 26 parses the body of an upgrade itself and hands over a stream that is no socket, which cannot be read
+      // Node parses the body of an upgrade itself and hands over a stream that is no socket, which cannot be read
       // again. Requests without a body are still read again, because Node drops what is pipelined behind them.
       const shouldUpgradeCallback = (request: IncomingMessage): boolean =>
         wantsWebSocket(request) || !hasBody(request)
@@ -108,25 +108,6 @@ function withLightRequests(app: Hono): Hono {
 }
 
 /**
- * The adapter keeps each request until its 'connection' event, which never fires if the peer is gone.
- * Emitting a closed dummy connection prevents that leak.
- */
-function forgetFailedUpgrades(wss: WebSocketServer): void {
-  const handleUpgrade = wss.handleUpgrade.bind(wss)
-  wss.handleUpgrade = (request, socket, head, done) => {
-    let upgraded = false
-    handleUpgrade(request, socket, head, (ws, from) => {
-      upgraded = true
-      // `ws` listens for errors itself.
-      socket.off('error', destroy)
-      done(ws, from)
-    })
-    if (!upgraded)
-      wss.emit('connection', Object.assign(new EventEmitter(), { readyState: WebSocket.CLOSED }), request)
-  }
-}
-
-/**
  * Sets the size limit per path. This works because `ws` reads its options synchronously during the upgrade.
  */
 function limitFrames(wss: WebSocketServer, maxFrames: readonly FrameLimit[]): void {
@@ -154,7 +135,7 @@ export function isUpgrade(c: Context): boolean {
 
 /**
  * Returns the status to refuse a request with, or null to pass it on. It anticipates the checks of `ws`,
- * because the adapter leaks requests that `ws` refuses.
+ * so that no route runs for a request that `ws` refuses.
  */
 function guard(request: IncomingMessage, subprotocols: ReadonlySet<string>): 400 | 426 | null {
   const { headers, method, url } = request

@@ -1,4 +1,4 @@
-// runner: deno, newest
+// runner: deno
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { after, test } from 'node:test'

@@ -1,4 +1,4 @@
-// runner: deno, newest
+// runner: deno
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { newKey } from '../../../src/secretariat/site-tables.ts'

@@ -54,7 +54,7 @@ async function begin(c: Context, deps: Deps): Promise<Response> {
   const { organiser, again, connect = '', ...others } = c.req.query()
   const home = keyBehind(c, connect)
   const isOrganiser = organiser !== undefined
-  if (Object.values(others).some((value) => /^(?:https?:)?\/\//i.test(value)))
+  if (Object.values(others).some((value = '') => /^(?:https?:)?\/\//i.test(value)))
     return await refuse(c, deps, { kind: 'elsewhere', isOrganiser })
   // Another site could otherwise have its visitors connect their accounts to a member of its choice.
   const isFromHome = (c.req.header('sec-fetch-site') ?? 'same-origin') === 'same-origin'

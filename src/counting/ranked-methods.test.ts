@@ -30,8 +30,8 @@ for (const [name, method] of Object.entries(rankedMethods)) {
   const count = (seats: number, cast: RankedPaper[], more = {}) =>
     atOnce(method.count({ candidates: 5, seats, ...more }, cast))
 
-  test(`${name}: however the lots fall, each seat gets one candidate`, () => {
-    fc.assert(
+  test(`${name}: however the lots fall, each seat gets one candidate`, async () => {
+    await fc.assert(
       fc.property(seats, papers, (seats, cast) => {
         for (const elected of everyResult(method, { candidates: 5, seats }, cast))
           assert.deepEqual([elected.length, new Set(elected).size], [seats, seats])
@@ -39,8 +39,8 @@ for (const [name, method] of Object.entries(rankedMethods)) {
     )
   })
 
-  test(`${name}: a paper of weight n counts like n papers, in any order`, () => {
-    fc.assert(
+  test(`${name}: a paper of weight n counts like n papers, in any order`, async () => {
+    await fc.assert(
       fc.property(seats, papers, (seats, cast) => {
         const single = cast.flatMap(({ paper, weight }) =>
           Array.from({ length: Number(weight) }, () => ({ paper, weight: 1n })),
@@ -50,8 +50,8 @@ for (const [name, method] of Object.entries(rankedMethods)) {
     )
   })
 
-  test(`${name}: the order of the names on the paper elects nobody`, () => {
-    fc.assert(
+  test(`${name}: the order of the names on the paper elects nobody`, async () => {
+    await fc.assert(
       fc.property(seats, papers, (seats, cast) => {
         const straight = count(seats, cast)
         const mirrored = count(
@@ -67,8 +67,8 @@ for (const [name, method] of Object.entries(rankedMethods)) {
 
   // By points, the favourite of a majority can lose to everybody's second choice.
   if (name !== 'borda')
-    test(`${name}: the first choice of a majority is elected, unless they have withdrawn`, () => {
-      fc.assert(
+    test(`${name}: the first choice of a majority is elected, unless they have withdrawn`, async () => {
+      await fc.assert(
         fc.property(seats, papers, (seats, cast) => {
           const majority = { paper: [0, 0, 1, 0, 0], weight: cast.reduce((all, one) => all + one.weight, 1n) }
           assert.ok(count(seats, [...cast, majority]).elected.includes(2))

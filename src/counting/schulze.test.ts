@@ -38,12 +38,12 @@ test('the meaning of an empty rank can change the winner', () => {
   assert.equal(lettersOf(count(2, 1, '3 A, 2 BA', { unranked: 'no-opinion' }).elected), 'B')
 })
 
-test('whoever beats each of the others is elected', () => {
+test('whoever beats each of the others is elected', async () => {
   const paper = fc.record({
     paper: fc.array(fc.nat(4), { minLength: 4, maxLength: 4 }),
     weight: fc.bigInt(1n, 5n),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(paper, { maxLength: 9 }), (papers) => {
       const over = (a: number, b: number) =>
         papers

@@ -60,8 +60,8 @@ test('a message that is too long is reported once, at its end, and none of it is
   assert.equal(reassembler.push(appendMessage(0, Buffer.alloc(100))).type, 'tooLong')
 })
 
-test('no frame exceeds the client’s limit, and together the frames form the message', () => {
-  fc.assert(
+test('no frame exceeds the client’s limit, and together the frames form the message', async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ minLength: 2, maxLength: 700 }),
       fc.integer({ min: 64, max: 300 }),

@@ -31,7 +31,7 @@ test('there are only a few frame sizes: a client gets the largest that it accept
   )
 })
 
-test('init is parsed as it was written, in both versions', () => {
+test('init is parsed as it was written, in both versions', async () => {
   const cases = fc.record({
     id: fc.uint8Array({ minLength: 1, maxLength: 255 }),
     version: fc.constantFrom(2, 3),
@@ -39,7 +39,7 @@ test('init is parsed as it was written, in both versions', () => {
     maxFrameBytes: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
     data: bytes,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ id, version, offset, maxFrameBytes, data }) => {
       const init = parseInit(initMessage(Buffer.from(id), { version, offset, maxFrameBytes, data }))
       assert.ok(init.type === 'init')
@@ -52,8 +52,8 @@ test('init is parsed as it was written, in both versions', () => {
   )
 })
 
-test('arbitrary bytes parse as either a command or a fault', () => {
-  fc.assert(
+test('arbitrary bytes parse as either a command or a fault', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 2, maxLength: 60 }), (array) => {
       const message = Buffer.from(array)
       assert.ok(['append', 'setKey', 'broadcast', 'fault'].includes(parseCommand(message).type))

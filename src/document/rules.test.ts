@@ -237,8 +237,8 @@ const step = fc.record({
   who: fc.constantFrom(writer, reader),
 })
 
-test('for any actions, a replica that receives the facts as JSON matches the owner and the database', () => {
-  fc.assert(
+test('for any actions, a replica that receives the facts as JSON matches the owner and the database', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.array(step, { minLength: 1, maxLength: 4 }), { maxLength: 20 }), (runs) => {
       const [owner, replica] = [opened(), opened()]
       let stored = Buffer.alloc(0)

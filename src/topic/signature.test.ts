@@ -23,9 +23,8 @@ test('JSON text is written the way Python writes it', () => {
 
 const python = ['/usr/bin/python3', 'python3'].find((python) => spawnSync(python, ['-c', '']).status === 0)
 
-test('Python itself produces the same output', { skip: python ? false : 'no Python here' }, () => {
-  const texts = fc
-    .sample(fc.jsonValue({ stringUnit: 'binary' }), casesOf(500))
+test('Python itself produces the same output', { skip: python ? false : 'no Python here' }, async () => {
+  const texts = (await fc.sample(fc.jsonValue({ stringUnit: 'binary' }), { numRuns: casesOf(500) }))
     .map((value) => JSON.stringify(value, null, 1))
     // Python formats these numbers differently: 1e+21 for 1e21, and 1e-05 for 0.00001.
     .filter((text) => !/\de|0\.0000/.test(text))

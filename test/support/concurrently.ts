@@ -27,7 +27,7 @@ export async function always<T>(
   const check = (parameter: fc.Parameters<[T]>, lane: number): Promise<fc.RunDetails<[T]>> => {
     const hasStopped = (): boolean =>
       failed !== undefined && (failed.lane !== lane || Date.now() > failed.until)
-    const property = fc.asyncProperty(values, async (value) => {
+    const property = fc.property(values, async (value) => {
       if (hasStopped()) return
       try {
         // The first failing lane may have been slowed down by the others; from then on it runs alone.
@@ -38,7 +38,10 @@ export async function always<T>(
         throw error
       }
     })
-    return fc.check(property, parameter)
+    return new Promise((resolve, reject) => {
+      const plugins = [() => ({ onAllRunsComplete: resolve })]
+      fc.assert(property, { ...parameter, noDefaultPlugins: true, plugins }).catch(reject)
+    })
   }
   for (const details of await Promise.all(parameters.map(check))) {
     if (!details.failed) continue

@@ -107,7 +107,7 @@ class Play {
   }
 }
 
-test('as people join, leave, take over and delegate, each member on the roll is counted once, on every node', () => {
+test('as people join, leave, take over and delegate, each member on the roll is counted once, on every node', async () => {
   const play = fc.property(
     fc.constantFrom('suspends', 'revokes'),
     fc.array(scriptSteps, { maxLength: 40 }),
@@ -156,5 +156,5 @@ test('as people join, leave, take over and delegate, each member on the roll is 
       }
     },
   )
-  fc.assert(play, { numRuns: 200 })
+  await fc.assert(play, { numRuns: 200 })
 })

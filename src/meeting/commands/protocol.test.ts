@@ -478,7 +478,7 @@ test('a v1 client’s vote may name its poll', () => {
   for (const wrong of ['8', true, [8], {}]) assert.equal(vote(wrong), 'Invalid poll')
 })
 
-test('any text is parsed as a command, ignored, or refused', () => {
+test('any text is parsed as a command, ignored, or refused', async () => {
   const types = fc.constantFrom('message', 'vote', 'open', 'finish', 'newpoll', 'abortpoll', 'kick')
   const fields = ['id', 'message', 'question', 'vote', 'poll', 'answers', 'minutes', 'user', 'canrejoin']
   const message = fc.record(
@@ -490,7 +490,7 @@ test('any text is parsed as a command, ignored, or refused', () => {
     fc.json(),
     fc.string({ unit: 'binary' }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.boolean(), (text, isV1) => {
       const { id, command } = parseRequest(text, isV1)
       assert.ok(id === null || (isV1 && /^[\w-]{1,64}$/.test(id)))

@@ -379,9 +379,9 @@ const scriptStep: fc.Arbitrary<ScriptStep> = fc.oneof(
   { weight: 2, arbitrary: fc.constant<ScriptStep>({ do: 'follow' }) },
 )
 
-test('the rules of a meeting hold under any sequence of member actions, site changes and passing time', () => {
+test('the rules of a meeting hold under any sequence of member actions, site changes and passing time', async () => {
   const seen = { polls: 0, ended: 0, votes: 0, bans: 0, states: new Set<string>() }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(scriptStep, { minLength: 30, maxLength: 60, size: 'max' }), (scriptSteps) => {
       const play = new Play()
       // Most actions happen in an open meeting with several people.

@@ -44,7 +44,7 @@ const completions = ([first, ...rest]) =>
         completions(rest).map((all) => [one, ...all]),
       )
 
-test('a question is decided exactly when no way of casting the missing votes changes its result', () => {
+test('a question is decided exactly when no way of casting the missing votes changes its result', async () => {
   const majority = fc.record(
     {
       base: fc.constantFrom('decided', 'cast', 'entitled'),
@@ -62,7 +62,7 @@ test('a question is decided exactly when no way of casting the missing votes cha
     weights: fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 6, maxLength: 6 }),
   })
   const votes = fc.array(fc.constantFrom(yes, yes, no, 2, null), { minLength: 2, maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(terms, votes, (asked, cast) => {
       const results = completions(cast).map((all) => {
         const { carried, winner } = outcomeOf(questionWith(asked, all))

@@ -324,9 +324,9 @@ test('an unopposed election counts heads or shares as it was prepared, whatever 
   }
 })
 
-test('in a show of hands each member counts once, after any series of check-ins, mistakes and restarts', () => {
+test('in a show of hands each member counts once, after any series of check-ins, mistakes and restarts', async () => {
   const step = fc.tuple(fc.constantFrom(5, 6, 7), fc.constantFrom('comes', 'leaves', 'mistake', 'restart'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const meeting = opened([5, 6, 8].map((member) => [member, 0]))
       const ask = (command) => assert.equal(meeting.ask(1, command), 'done')
@@ -352,9 +352,9 @@ test('in a show of hands each member counts once, after any series of check-ins,
   )
 })
 
-test('beside phones each member counts once, after any series of check-ins, mistakes and restarts', () => {
+test('beside phones each member counts once, after any series of check-ins, mistakes and restarts', async () => {
   const step = fc.tuple(fc.constantFrom(5, 6, 7), fc.constantFrom('comes', 'leaves', 'mistake', 'restart'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const meeting = opened([5, 6, 8].map((member) => [member, 0]))
       const ask = (command) => assert.equal(meeting.ask(1, command), 'done')

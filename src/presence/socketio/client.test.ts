@@ -130,7 +130,7 @@ test('an invalid packet ends the connection, and so does an event from an uniden
   assert.equal(binary.socket.endedBy, undefined)
 })
 
-test('no input causes an exception', () => {
+test('no input causes an exception', async () => {
   const json = fc.json()
   const packet = fc.tuple(
     fc.constantFrom('', '2', '4', '40', '41', '42', '429', '42/x,', '45', '451-', '5'),
@@ -145,7 +145,7 @@ test('no input causes an exception', () => {
     text,
     event.map(([name, value]) => `42["${name}",${value}]`),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(3, 4), fc.array(message), (revision, messages) => {
       const { client, say, commands } = join(revision)
       say('40', ...messages)

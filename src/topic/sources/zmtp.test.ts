@@ -164,9 +164,9 @@ test('CURVE: a wrong key is refused by either side', () => {
   }
 })
 
-test('CURVE: an invalid handshake ends the connection', () => {
+test('CURVE: an invalid handshake ends the connection', async () => {
   const changed = fc.record({ at: fc.nat(400), to: fc.nat(255), length: fc.integer({ min: 0, max: 600 }) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 3 }), changed, (step, { at, to, length }) => {
       const { publisher, subscriber } = curvePair()
       let [from, other] = [subscriber, publisher]
@@ -275,8 +275,8 @@ test('an unparsable stream ends the connection', () => {
 
 const message = fc.array(fc.uint8Array({ maxLength: 700 }), { minLength: 1, maxLength: 4 })
 
-test('the result is the same however the bytes are split', () => {
-  fc.assert(
+test('the result is the same however the bytes are split', async () => {
+  await fc.assert(
     fc.property(
       fc.array(message, { maxLength: 8 }),
       fc.array(fc.integer({ min: 1, max: 400 })),
@@ -310,7 +310,7 @@ test('the result is the same however the bytes are split', () => {
   )
 })
 
-test('arbitrary bytes can do no worse than end the connection', () => {
+test('arbitrary bytes can do no worse than end the connection', async () => {
   const known = fc.constantFrom(
     Buffer.from('ff00000000000000017f0301', 'hex'),
     Buffer.concat([bytes('NULL'), Buffer.alloc(48)]),
@@ -320,7 +320,7 @@ test('arbitrary bytes can do no worse than end the connection', () => {
     frameOf(1, bytes('topic')),
     frameOf(0, bytes('body')),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(known, fc.uint8Array({ maxLength: 80 })), { maxLength: 12 }), (parts) => {
       for (const { peer } of [peerOf('SUB'), greeted()])
         try {

@@ -25,7 +25,7 @@ export async function startApplication(options: Options): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
 }
 
-function routes({ server, users, apiKey, hookSecret, onLogout }: Options): Hono {
+function routes({ server, users, apiKey, hookSecret, onLogout }: Options): Pick<Hono, 'fetch'> {
   const api = async (path: string, body?: object): Promise<object> => {
     const response = await fetch(`${server}/presence/${path}`, {
       headers: { authorization: `Bearer ${apiKey}` },

@@ -403,6 +403,7 @@ export function countRanks({ answers, election: asked, weights = [] }, choices, 
       return { ranks, times: times / stepAt(decimals), order }
     })
   const count = (supposed) => {
+    /** @type {{ elected: number[], stages: object[], settled: object[], tie: { for: string, among: number[] } | null }} */
     const found = { elected: [], stages: [], settled: [], tie: null }
     const picks = [...lots.map((n) => ['lot', n]), ...supposed.map((n) => ['order', n])]
     rankedCounts[election.method]({ ...election, names, standing, papers, decimals, found, picks })

@@ -143,7 +143,9 @@ async function serve(
       supervisor.stopping()
       const stopped = running
         .stop()
-        .then(async () => void (await (folder ? folder.close(backups) : backups.atStop())))
+        .then(async () => {
+          await (folder ? folder.close(backups) : backups.atStop())
+        })
         .then(() => sink.flushed(flushMs))
       void stopped.then(() => process.exit(0), fail)
     },
@@ -189,7 +191,9 @@ async function finish(outcome: Promise<Outcome<string | null>>): Promise<void> {
 
 const localFiles: Files = {
   read: (path, maxBytes) => readBytes(path === '-' ? stdinFd : path, maxBytes),
-  progress: (text) => void (isatty(stderrFd) && print(stderrFd, `\r\x1b[K${text}`)),
+  progress: (text) => {
+    if (isatty(stderrFd)) print(stderrFd, `\r\x1b[K${text}`)
+  },
 }
 
 /** Runs a staged command, which cleans up after itself however it is stopped. */

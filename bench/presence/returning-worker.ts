@@ -10,6 +10,7 @@ export type Order = { count: number; ports: number[] }
 process.on('disconnect', () => process.exit())
 const tokens: string[] = []
 for (;;) {
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- process is an EventEmitter
   const [{ count, ports }] = (await once(process, 'message')) as [Order]
   while (tokens.length < count) tokens.push(await tokenOf(`user-${tokens.length}`))
   const { seconds } = await openAll(count, 300, async (n) => {

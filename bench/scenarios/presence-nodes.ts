@@ -259,14 +259,18 @@ export const presenceLinks: Scenario = {
       })
       return page
     }
-    await openAll(pairs, pairs, async (n) => void (await open(n)))
+    await openAll(pairs, pairs, async (n) => {
+      await open(n)
+    })
     await openAll(pairs, pairs, async (n) => {
       const page = await open(pairs + n)
       page.ws.send(JSON.stringify({ type: 'link', query: `user-${n}` }))
     })
     await until('all first tabs are linked', () => times.length === pairs)
     const begun = clock()
-    await openAll(2 * pairs * (tabs - 1), 400, async (n) => void (await open(n)))
+    await openAll(2 * pairs * (tabs - 1), 400, async (n) => {
+      await open(n)
+    })
     await until('all have found each other', () => times.length >= pairs * tabs * tabs, 20_000)
     const seconds = (clock() - begun) / 1000
     for (const [n, tell] of candidates.entries()) {

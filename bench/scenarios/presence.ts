@@ -252,7 +252,9 @@ export const presenceLoss: Scenario = {
     const openBare = (): Promise<BenchPage> => BenchPage.open(portOf(floor), kinds.bare)
     const greetBare = (n: number): Promise<BenchPage> =>
       BenchPage.open(portOf(floor), kinds['plenum.v1'], known[n])
-    await openAll(returning, 500, async (n) => void (await greetBare(n)))
+    await openAll(returning, 500, async (n) => {
+      await greetBare(n)
+    })
     // With the default grace a slow machine would seem to lose events.
     const plenum = await stage.plenum({ flags: await presenceFlags(['-presence-grace', '30']) })
     let pages: BenchPage[] = []

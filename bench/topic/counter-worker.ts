@@ -8,7 +8,9 @@ import { prefetch } from '../../src/topic/sources/amqp-acknowledger.ts'
 const [, , address = '', every] = process.argv
 const url = new URL(address)
 let count = 0
-const counted = (): void => void (++count % Number(every) === 0 && process.send?.(count))
+const counted = (): void => {
+  if (++count % Number(every) === 0) process.send?.(count)
+}
 
 if (url.protocol === 'nats:') {
   const connection = await connectNats({
@@ -17,7 +19,11 @@ if (url.protocol === 'nats:') {
     pass: decodeURIComponent(url.password),
   })
   // The library decodes a subject only when it is asked for.
-  connection.subscribe('org.>', { callback: (_error, { subject }) => void (subject && counted()) })
+  connection.subscribe('org.>', {
+    callback: (_error, { subject }) => {
+      if (subject) counted()
+    },
+  })
   await connection.flush()
 } else {
   const channel = await (await connectAmqp(address, { noDelay: true })).createChannel()

@@ -152,7 +152,7 @@ export class Authority {
 
   /** Sends a signed request; without a payload it only reads. Without `kid` it carries the account's public key. */
   async #post(url: string, payload: object | null, account: KeyObject, kid?: string): Promise<Answer> {
-    const key = await importPKCS8(String(account.export({ type: 'pkcs8', format: 'pem' })), 'ES256')
+    const key = await importPKCS8(account.export({ type: 'pkcs8', format: 'pem' }), 'ES256')
     const signer = kid === undefined ? { jwk: publicJwk(account) } : { kid }
     for (let tries = 1; ; tries++) {
       const nonce =

@@ -258,4 +258,4 @@ export class Keeper {
 
 const newKey = (): KeyObject => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey
 
-const pemOf = (key: KeyObject): string => String(key.export({ type: 'pkcs8', format: 'pem' }))
+const pemOf = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' })

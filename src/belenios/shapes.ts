@@ -22,6 +22,7 @@ const readBy = <Output>(read: (text: string) => Output | null, fault: string): S
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
       const output = read(dataset.value)
       if (output === null) addIssue({ message: fault })
+      // oxlint-disable-next-line typescript/no-unsafe-never -- Valibot’s way to return nothing after an issue
       return output ?? NEVER
     }),
   )

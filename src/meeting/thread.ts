@@ -24,4 +24,5 @@ const arithmetic: Arithmetic = {
   },
 }
 
+// oxlint-disable-next-line typescript/no-meaningless-void-operator -- without it, no-new objects
 if (parentPort) void new Channel(parentPort, arithmetic)

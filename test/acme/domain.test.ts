@@ -239,8 +239,9 @@ test(
     )
     // Pebble refuses some nonces at random, so the download of the certificate may be repeated.
     const downOtherwise = ({ path }) => (path.startsWith('/certZ') ? undefined : down())
-    authority.intercept = ({ path }) =>
-      void (path.startsWith('/certZ') && (authority.intercept = downOtherwise))
+    authority.intercept = ({ path }) => {
+      if (path.startsWith('/certZ')) authority.intercept = downOtherwise
+    }
     const plenum = (club.plenum = await startPlenum({
       database: club.db.url,
       flags: authority.flags(domain),

@@ -85,7 +85,10 @@ test('a mailed link ends with its use, its day, its address, a new link and its 
     await ask(`${name}@example.org`)
     const spent = secretIn((await arrived())[0])
     const presses = await Promise.all([signIn(spent), signIn(spent)])
-    assert.deepEqual(presses.sort(), [200, 401])
+    assert.deepEqual(
+      presses.sort((one, other) => one - other),
+      [200, 401],
+    )
     await sql`delete from plenum.link_request`
     await end()
     await arrived()

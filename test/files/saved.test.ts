@@ -130,7 +130,7 @@ test('spaces at the end of a line are no part of a domain or of NATS credentials
     { name: 'shop', secret, domain: 'north' },
   ])
   const { publicKey } = generateKeyPairSync('ed25519')
-  const pem = publicKey.export({ type: 'spki', format: 'pem' }).toString()
+  const pem = publicKey.export({ type: 'spki', format: 'pem' })
   assert.deepEqual(valueOf('presence-jwtkey', pem.replaceAll('\n', '\r')), {
     type: 'public',
     key: publicKey.export({ format: 'jwk' }),

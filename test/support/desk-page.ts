@@ -82,7 +82,9 @@ export async function atDesk(
   const chair = await visit(t, browser, plenum, meeting, 0, {
     viewport: laptop,
     // Secret ballots go without their random delay.
-    beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
+    beforehand: async (page) => {
+      await page.addInitScript('Math.random = () => 0')
+    },
     ...options,
   })
   await chair.locator('.desk-page').waitFor()

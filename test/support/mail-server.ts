@@ -87,8 +87,9 @@ export async function openMailServer(
     resume: (): void => undefined,
     logins: 0,
   }
-  const note = (about: { tnx?: string } | undefined, _mark: unknown, line: string): void =>
-    void (about?.tnx === 'command' && behaviour.commands.push(line))
+  const note = (about: { tnx?: string } | undefined, _mark: unknown, line: string): void => {
+    if (about?.tnx === 'command') behaviour.commands.push(line)
+  }
   const server = new SMTPServer({
     logger: Object.fromEntries(
       ['trace', 'debug', 'info', 'warn', 'error', 'fatal'].map((level) => [level, note]),

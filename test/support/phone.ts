@@ -42,7 +42,9 @@ export async function openPhone(
     viewport: smallPhone,
     mayComplain: /Failed to load resource/,
     // Ballots get nearly their longest delay.
-    beforehand: async (page) => void (await page.context().addInitScript('Math.random = () => 0.95')),
+    beforehand: async (page) => {
+      await page.context().addInitScript('Math.random = () => 0.95')
+    },
   })
   let debug: CDPSession
   const connected = (): Promise<void> => phone.page.getByText('Connected', { exact: true }).waitFor()

@@ -205,7 +205,9 @@ export function openNode(database: Database, number: number, bus: Bus) {
       return [{ name: null, text: lost, from }]
     },
     isEmpty: () => !people.areHere,
-    forget: () => void forgotten++,
+    forget: () => {
+      forgotten++
+    },
     unreachable: () => void unreached.push(time.now),
   })
   return {

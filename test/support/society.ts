@@ -22,7 +22,7 @@ export async function openSociety(flags: string[] = []) {
 
   /** Invites to a meeting. Those named `online` are connected, and `cast` has the first of them vote: `y` is yes, `n` no. */
   async function call({
-    online = [],
+    online = [] as string[],
     rules = {},
     plan = {},
     items = [motion('Lights', 'Floodlights are bought.')],

@@ -97,7 +97,7 @@ sourceContract(
         for (const [plenum, oldest] of [
           [first, 0],
           [second, ids.length - 7],
-        ]) {
+        ] as const) {
           const again = await subscribe(plenum, cursor)
           await again.client.hears(ids.at(-1))
           assert.deepEqual(again.client.bodies, ids.slice(Math.max(n + 1, oldest)), cursor)

@@ -65,7 +65,11 @@ export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: st
   if (!hasName(columns) && !columns.includes('email') && !columns.includes('account'))
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
   const noted = new Map<Remark['code'], number[]>()
-  const note: Note = (code, row) => void (noted.get(code)?.push(row) ?? noted.set(code, [row]))
+  const note: Note = (code, row) => {
+    const rows = noted.get(code)
+    if (rows) rows.push(row)
+    else noted.set(code, [row])
+  }
   const { entries, captions, borderline, leftOut, hiddenRows } = memberRows(sheet, layout, choices, note)
   if (entries.length === 0) throw new ListError('emptyList')
   if (entries.length > limits.members) throw new ListError('tooMany', { most: limits.members })

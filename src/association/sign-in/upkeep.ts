@@ -30,7 +30,10 @@ export const describeProvider = (config: AssociationConfig): ProviderData | unde
   }
 
 async function storeProvider(tx: ISql, provider: ProviderConfig | undefined): Promise<void> {
-  if (!provider) return void (await tx`delete from plenum.provider`)
+  if (!provider) {
+    await tx`delete from plenum.provider`
+    return
+  }
   const { issuer, client, label, claim, isOnlyWay } = provider
   const row = { issuer, client, label, claim, is_only_way: isOnlyWay }
   await tx`insert into plenum.provider ${tx(row)} on conflict (one) do update set ${tx(row)}`

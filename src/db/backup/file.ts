@@ -65,7 +65,7 @@ const opening = '{"format":"plenum-backup-'
 /** Sends `source` through a stream of zlib. An error of either ends both. */
 async function* through(
   source: AsyncIterable<Uint8Array | string>,
-  zlib: ReturnType<typeof createGzip>,
+  zlib: ReturnType<typeof createGzip | typeof createGunzip>,
 ): AsyncGenerator<Buffer> {
   const closed = new Promise((resolve) => zlib.once('close', resolve))
   const feeding = (async () => {

@@ -32,6 +32,7 @@ export function profileRoutes(ownHost: MiddlewareHandler): Hono {
     const snapshot = await inspect(async (session) => {
       // The snapshot needs each function's line number. V8 spends seconds recounting lines unless a stack
       // trace has made it cache them.
+      // oxlint-disable-next-line typescript/no-meaningless-void-operator -- reading it has that effect
       void new Error().stack
       const chunks: string[] = []
       session.on('HeapProfiler.addHeapSnapshotChunk', ({ params }) => chunks.push(params.chunk))

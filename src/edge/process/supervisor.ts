@@ -44,7 +44,9 @@ export class Supervisor {
     const tell = (): void => {
       this.#told = this.#told.then(async () => {
         if (!this.#silent && !(await this.#send(`--status=${text}`)))
-          setTimeout(() => void (text === this.#status && tell()), maxMs).unref()
+          setTimeout(() => {
+            if (text === this.#status) tell()
+          }, maxMs).unref()
       })
     }
     tell()

@@ -89,7 +89,7 @@ test('JWTs are verified with the published key that they name, for each algorith
     // A public key is not a secret: anybody could sign with it.
     'by the public key as a secret': await sign(
       { exp: inAMinute(), aud: 'us' },
-      { kty: 'oct', k: published('RS256').n, alg: 'HS256', kid: 'RS256' } as Parameters<typeof sign>[1],
+      { kty: 'oct', k: published('RS256').n, alg: 'HS256', kid: 'RS256' },
       'HS256',
     ),
     'no JWT': 'no JWT',
@@ -161,7 +161,7 @@ test('a stale key set is refetched before use, but nobody waits for an issuer th
 })
 
 test('an Ed25519 key in PEM verifies tokens signed with it, but none signed with a secret', async () => {
-  const pem = pairs.EdDSA.publicKey.export({ format: 'pem', type: 'spki' }).toString()
+  const pem = pairs.EdDSA.publicKey.export({ format: 'pem', type: 'spki' })
   const jwk = readPublicKey(pem)
   assert.ok(jwk)
   const key = importJwk(jwk)
@@ -171,7 +171,7 @@ test('an Ed25519 key in PEM verifies tokens signed with it, but none signed with
   assert.ok(
     claimsOf(await verifyJwt(await sign({ exp: inAMinute() }, secret.toString()), await importKey(secret))),
   )
-  assert.equal(readPublicKey(weak.publicKey.export({ format: 'pem', type: 'spki' }).toString()), null)
+  assert.equal(readPublicKey(weak.publicKey.export({ format: 'pem', type: 'spki' })), null)
   assert.equal(readPublicKey('no key'), null)
 })
 

@@ -21,6 +21,7 @@ test('a meeting’s owner is notified of attendees who are present after all, an
   const [here, gone, waiting] = [1, 2, 3].map((n) => connectionOf(node, n)) as [number, number, number]
   // Ada is connected elsewhere.
   const view = meetingOf({ attendees: [ada, away(attendeeOf(2), 1), at(3, gone), at(4, waiting)] })
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in
   const subscribers = new Map([[here, { member: 2, isScreen: false } as Client]])
   const replica = {
     subscribers,

@@ -8,7 +8,9 @@ function toldAt(credential) {
   const told = []
   const screens = new Screens((_, word) => told.push(word))
   const client = { member: 7, socket: { id: 1 } }
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in
   screens.begun(client)
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in
   screens.follow(client, credential, null)
   return told
 }

@@ -40,7 +40,7 @@ const eventOf = (seal: SealData) => ({ type: 'seal', data: seal }) as const
 
 export const minutes: Part<'minutes'> = {
   commands: {},
-  decide: (_meeting, _by, command) => command,
+  decide: (_meeting, _by, command): never => command,
   build: (stored = null) => stored,
   pack: (seal) => seal,
   apply({ assembly }, fact) {

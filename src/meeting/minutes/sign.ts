@@ -16,7 +16,7 @@ const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der
 
 /** Generates a signing key, in PEM. */
 export const makeKey = (): string =>
-  generateKeyPairSync(kind).privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+  generateKeyPairSync(kind).privateKey.export({ type: 'pkcs8', format: 'pem' })
 
 /** Reads a private key in PEM. Throws unless it is Ed25519. */
 export function readSigner(pem: string): Signer {
@@ -26,7 +26,7 @@ export function readSigner(pem: string): Signer {
   const key = spki(shown).toString('base64url')
   return {
     key,
-    pem: shown.export({ type: 'spki', format: 'pem' }).toString(),
+    pem: shown.export({ type: 'spki', format: 'pem' }),
     exportPrivateKey: () => pem,
     sign: (text) => ({ key, signature: sign(null, Buffer.from(text), own).toString('base64url') }),
   }

@@ -50,6 +50,7 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
       and exists (select from membership_meeting where id = ${meeting} and state = 0) for update`
   const groups = items.length > 0 ? await readGroupsIn(tx, meeting) : []
   for (const { id, title, draft, isLong } of items) {
+    // oxlint-disable-next-line typescript/no-unsafe-never -- a stored draft may not be as its type says
     const present: GroupTerms = v.is(Readable, draft) ? withGroups(draft, groups) : draft
     if (isDeepStrictEqual(present, draft)) continue
     const [barred = 0, inClass = 0] = [present.barred?.length, present.class?.members?.length]

@@ -17,7 +17,9 @@ async function finish(t: TestContext) {
     finished: () => (++seen.writes <= 2 ? timeout() : Promise.resolve(false)),
     push: ({ isSaid }) => void (seen.said += Number(isSaid)),
     changed() {},
-    failed: () => void seen.failures++,
+    failed: () => {
+      seen.failures++
+    },
   })
   const view = { assembly: {}, state: 'open' } as Meeting
   sealer.follow(view, [])

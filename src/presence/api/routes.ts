@@ -96,5 +96,7 @@ export function apiRoutes(deps: ApiDeps): Hono {
   app.route('/', sessionRoutes(deps))
   app.route('/', eventRoutes(deps))
   app.route('/', linkRoutes(deps))
-  return new Hono().route('/', app)
+  const routes = new Hono()
+  routes.route('/', app)
+  return routes
 }

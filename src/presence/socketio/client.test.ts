@@ -75,7 +75,12 @@ test('a CONNECT may follow the upgrade, on the websocket or by a slow bus', () =
 test('strangers cannot make nodes store more than a client needs to send, nor message each other endlessly', async () => {
   let asked = 0
   let stored = 0
-  const detour = { keep: async () => void stored++, take: async () => [] }
+  const detour = {
+    keep: async () => {
+      stored++
+    },
+    take: async () => [],
+  }
   const polls = new Polls({ ask: async () => ({ silent: ++asked }) }, detour, () => 0)
   assert.equal(await polls.post('many', Array<string>(8000).fill('')), false)
   assert.equal(await polls.post('few', Array<string>(20).fill('0')), true)

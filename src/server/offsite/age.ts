@@ -20,7 +20,9 @@ const webStream = (parts: AsyncIterator<Uint8Array>, first?: Uint8Array): Readab
       if (next.done) controller.close()
       else controller.enqueue(next.value)
     },
-    cancel: async () => void (await parts.return?.()),
+    cancel: async () => {
+      await parts.return?.()
+    },
   })
 
 /** Encrypts a file while `send` reads it. */

@@ -63,7 +63,9 @@ export class MqttConnection {
       },
       ping: () => connection.#write(packet(kind.ping)),
     })
-    connection.#write = (data) => void (socket.writable && socket.write(data))
+    connection.#write = (data) => {
+      if (socket.writable) socket.write(data)
+    }
     connection.#destroy = () => socket.destroy()
     try {
       await connection.#signIn(url, options.pingMs)

@@ -57,7 +57,9 @@ export class RedisClient {
       // No ping is needed while an answer is outstanding.
       ping: () => void (client.#questions.length > 0 || client.ask('PING').catch(() => undefined)),
     })
-    client.#write = (data) => void (socket.writable && socket.write(data))
+    client.#write = (data) => {
+      if (socket.writable) socket.write(data)
+    }
     client.#destroy = () => socket.destroy()
     try {
       await client.#signIn(url)

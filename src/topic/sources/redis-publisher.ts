@@ -19,7 +19,12 @@ export class RedisPublisher {
       let failure: unknown = null
       for (const endpoint of new Set([first, ...url.endpoints])) {
         let isChosen = false
-        const handlers = { message: () => undefined, ended: () => void (isChosen && ended()) }
+        const handlers = {
+          message: () => undefined,
+          ended: () => {
+            if (isChosen) ended()
+          },
+        }
         try {
           const client = await RedisClient.open(endpoint, url, options, handlers)
           isChosen = await reachesAll(client)

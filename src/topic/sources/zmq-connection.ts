@@ -52,7 +52,9 @@ export class ZmqConnection {
         this.#begin()
         this.#batch.push(parts)
       },
-      dropped: (fault) => void this.#dropped[fault]++,
+      dropped: (fault) => {
+        this.#dropped[fault]++
+      },
       pong: (context) => {
         this.#begin()
         handlers.pong(context)

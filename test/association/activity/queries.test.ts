@@ -21,7 +21,9 @@ test('the log is read without a query for each entry, and its table has every ch
     select before ->> 'note' note from plenum.activity_change where subject = 'mandate' order by activity_id desc, key`
   const [filter, texts] = [{ actor: 'organiser:Olga' }, activityTextsIn('en')]
   let queries = 0
-  sql.options.debug = () => void queries++
+  sql.options.debug = () => {
+    queries++
+  }
 
   const { entries } = await showActivity(sql, filter, sizes.length, texts)
   assert.deepEqual(

@@ -18,7 +18,9 @@ suite('the list of members', async () => {
   const { sql } = club.db
   const folder = await mkdtemp(join(tmpdir(), 'plenum-members-'))
   after(() => rm(folder, { recursive: true }))
-  beforeEach(async () => void (await sql`truncate auth_user, membership_meeting, plenum.member cascade`))
+  beforeEach(async () => {
+    await sql`truncate auth_user, membership_meeting, plenum.member cascade`
+  })
 
   async function fileWith(content: string | Uint8Array): Promise<string> {
     await writeFile(join(folder, 'list'), content)

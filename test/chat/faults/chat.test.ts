@@ -97,7 +97,13 @@ function openApplication(fixture: ServerFixture): {
     const post = (room: number, text: string): void => {
       last = last.then(() => fixture.db.sql.unsafe(statement(room, text)))
     }
-    return { by: 'a session of our own', post, end: async () => void (await last) }
+    return {
+      by: 'a session of our own',
+      post,
+      end: async () => {
+        await last
+      },
+    }
   }
   const child = spawn('psql', ['-X', '-q', '-v', 'ON_ERROR_STOP=1', fixture.db.url], {
     stdio: ['pipe', 'ignore', 'inherit'],

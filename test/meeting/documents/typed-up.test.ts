@@ -30,7 +30,7 @@ async function typedUp(when, items = [], minutesOf = null) {
   return meeting
 }
 
-async function asChair({ id }, page, form = null) {
+async function asChair({ id }, page, form: Record<string, string> | null = null) {
   const path = `/meeting/${id}/${(await club.keys(id)).get(Ada)}/${page}`
   const { status, text } = form
     ? await club.request(

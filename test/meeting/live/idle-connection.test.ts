@@ -9,6 +9,7 @@ import { until } from '../../support/until.ts'
 
 test('a request that arrives while the server computes is answered, and an idle connection is still closed', async (t) => {
   const app = new Hono().get('/', (c) => c.text('answered'))
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a chained Hono, and a stand-in
   const server = createHttpServer(app, { listener: 'listen', certificate: null, refusals: { watch() {} } })
   server.keepAliveTimeout = 1000
   await once(server.listen(0, '127.0.0.1'), 'listening')

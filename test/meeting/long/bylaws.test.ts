@@ -136,10 +136,9 @@ test('OpenStreetMap Foundation: 90 days to vote, 180 to stand, Scottish STV, and
     questions: [motion('Change the articles?', { majority })],
   })
   for (const member of [bo, pia, quin, rae]) await articles.cast(member, member === bo ? no : yes)
-  await reportAtMeeting(
-    [board, articles.vote],
-    async () => void (await Promise.all([board, articles.vote].map(countUnseen))),
-  )
+  await reportAtMeeting([board, articles.vote], async () => {
+    await Promise.all([board, articles.vote].map(countUnseen))
+  })
   assert.deepEqual(await seated(board), ['Pia', 'Rae'])
   const [{ outcome }] = (await seenBy(articles.vote, bo)).results
   assert.deepEqual([outcome.electors, outcome.tally, outcome.carried], [4, [3, 1, 0], true])

@@ -119,6 +119,7 @@ test('a read-only database is not healthy, once it has refused a vote or as soon
   await club.db.sql.unsafe(`alter database ${club.db.name} set default_transaction_read_only = on`)
   const sql = postgres(club.db.url, { max: 1 })
   const backups = { begin: async () => {}, look: async () => {}, cancel: () => {} }
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in
   const caretaker = new Caretaker({ pollMs: 10, data: null, backups: null }, { backups, lostKeys: null })
   t.after(() => caretaker.stop().then(() => sql.end()))
   caretaker.start(sql)

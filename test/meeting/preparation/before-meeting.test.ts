@@ -53,7 +53,9 @@ async function arrived() {
   return smtp.received.splice(0)
 }
 const subjects = async () => (await arrived()).map(({ subject }) => subject).sort()
-beforeEach(async () => void (await arrived()))
+beforeEach(async () => {
+  await arrived()
+})
 
 test('a member appoints one who is not online, and both hear of each change', async () => {
   const { id } = await prepare()

@@ -56,7 +56,9 @@ const translating = (how: string): string => `{
 }`
 
 const running = (script: string) => ({
-  beforehand: async (page: Page) => void (await page.addInitScript(script)),
+  beforehand: async (page: Page) => {
+    await page.addInitScript(script)
+  },
 })
 
 suite('on a member’s own phone', { skip }, async () => {

@@ -18,10 +18,11 @@ const ownPart = /This page has checked only its own part of the 201 ballots/
 const all = 'This page has counted all 201 ballots itself'
 
 /** Fixes the lot by which a page learns whether it counts everything, and skips its random delays. */
-const withLot = (lot: number) => async (page: Page) =>
-  void (await page.addInitScript(`Math.random = () => 0
+const withLot = (lot: number) => async (page: Page) => {
+  await page.addInitScript(`Math.random = () => 0
     const fill = crypto.getRandomValues.bind(crypto)
-    crypto.getRandomValues = (to) => (to instanceof Uint32Array && to.length === 1 ? to.fill(${lot}) : fill(to))`))
+    crypto.getRandomValues = (to) => (to instanceof Uint32Array && to.length === 1 ? to.fill(${lot}) : fill(to))`)
+}
 const spared = withLot(2 ** 32 - 1)
 
 suite('a large secret vote on members’ pages', { skip }, async () => {

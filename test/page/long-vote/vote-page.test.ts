@@ -333,10 +333,9 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await vote.reaches('open')
 
     const sent: string[] = []
-    phone.on(
-      'request',
-      (request) => void (request.method() === 'POST' && sent.push(request.postData() ?? '')),
-    )
+    phone.on('request', (request) => {
+      if (request.method() === 'POST') sent.push(request.postData() ?? '')
+    })
     await lookAgain(phone)
     await press(phone.getByRole('radio', { name: 'No' }))
     await reach(questionOn(phone, 'Treasurer').getByRole('checkbox', { name: 'Ada Müller' }))

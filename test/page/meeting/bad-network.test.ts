@@ -86,7 +86,10 @@ suite('a member’s page on a bad network', { skip }, async () => {
 
     // The network returns just after an attempt at a websocket and a request have gone into the void.
     let [asked, isBack] = [0, false]
-    await page.route('**/ws/**', (route) => (isBack ? route.continue() : void asked++))
+    await page.route('**/ws/**', async (route) => {
+      if (isBack) await route.continue()
+      else asked++
+    })
     await page.clock.pauseAt((await page.evaluate<number>('Date.now()')) + 120_000)
     const links = network.listenIn()
     const attempts = (): number => links.filter((link) => /upgrade: websocket/i.test(link)).length
@@ -175,7 +178,9 @@ suite('a member’s page on a bad network', { skip }, async () => {
     t.after(() => filter.close().closeAllConnections())
     const page = await visitAt(t, (filter.address() as AddressInfo).port, meeting)
     let answers = 0
-    page.on('response', (answer) => void (answer.status() === 204 && answers++))
+    page.on('response', (answer) => {
+      if (answer.status() === 204) answers++
+    })
     const advice = page.getByText(/blocks live connections .* Try mobile data/)
     await page.getByText('cannot be reached').waitFor()
     await page.clock.runFor(2000)

@@ -22,7 +22,9 @@ suite('the page of a large meeting', { skip }, async () => {
       .observe(document, { subtree: true, childList: true })`
     const page = await visit(t, browser, plenum, meeting, 1, {
       viewport: phone,
-      beforehand: async (page) => void (await page.addInitScript(countFirstDrawn)),
+      beforehand: async (page) => {
+        await page.addInitScript(countFirstDrawn)
+      },
     })
     const earlier = page.getByRole('button', { name: 'Show earlier lines' })
     const oldest = () => page.locator('.line .text').first().textContent()
@@ -133,10 +135,10 @@ suite('the page of a large meeting', { skip }, async () => {
       .last()
       .waitFor()
     await page.getByRole('button', { name: 'Show earlier lines' }).waitFor()
-    const figures = (await page.evaluate(`({
+    const figures = await page.evaluate<{ lines: number; people: number }>(`({
       lines: document.querySelectorAll('.line').length,
       people: document.querySelectorAll('.person').length,
-    })`)) as { lines: number; people: number }
+    })`)
     assert.ok(figures.lines > 400 && figures.lines <= 500, String(figures.lines))
     assert.equal(figures.people, 501)
     const fromEnd = () =>

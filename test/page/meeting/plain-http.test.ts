@@ -81,14 +81,16 @@ suite('where members have no https', { skip }, async () => {
     assert.equal(await page.getByText('another key').count(), 0)
 
     const faulty = await openPage(t, browser, club.plenum, pathOf(bo), {
-      beforehand: async (next) =>
-        void (await next.addInitScript(`crypto.subtle.importKey = () => Promise.reject(new Error())`)),
+      beforehand: async (next) => {
+        await next.addInitScript(`crypto.subtle.importKey = () => Promise.reject(new Error())`)
+      },
     })
     await said(faulty, /^This page could not ask for a ballot paper/).waitFor()
     // Every key has another hash here than the transcript names.
     const misled = await openPage(t, browser, club.plenum, pathOf(bo), {
-      beforehand: async (next) =>
-        void (await next.addInitScript(`crypto.subtle.digest = async () => new ArrayBuffer(32)`)),
+      beforehand: async (next) => {
+        await next.addInitScript(`crypto.subtle.digest = async () => new ArrayBuffer(32)`)
+      },
     })
     await said(misled, /^This page was given a different key/).waitFor()
   })

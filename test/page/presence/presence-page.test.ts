@@ -234,7 +234,9 @@ suite('the presence page', { skip }, async () => {
         const fragment = new URLSearchParams({ watch, token: await tokenOf(user) })
         const page = await openPage(t, browser, target, `/presence#${fragment.toString()}`, {
           ignoreHTTPSErrors: true,
-          beforehand: async (page) => void (await page.addInitScript(countsConnections)),
+          beforehand: async (page) => {
+            await page.addInitScript(countsConnections)
+          },
         })
         await page.getByText(`Online as ${user}`).waitFor()
         return page

@@ -22,7 +22,9 @@ import { openGithub } from '../../support/providers.ts'
 import { until } from '../../support/until.ts'
 
 const windowOf = (page: Page): Window => ({
-  goto: async (url) => void (await page.goto(url)),
+  goto: async (url) => {
+    await page.goto(url)
+  },
   evaluate: (expression) => page.evaluate(expression),
   clickAt: (x, y) => page.mouse.click(x, y),
 })

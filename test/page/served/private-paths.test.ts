@@ -13,6 +13,7 @@ test("nginx.conf keeps each of the operator's paths private", async () => {
   routeOperators(admin, {
     doors: (await Promise.all(doors.map(loadDoor))).map((door) => ({ door })),
     about: {},
+    // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in
     registry: { routes: () => new Hono().get('/metrics', (c) => c.text('')) },
     ownHost: (_c, next) => next(),
   })

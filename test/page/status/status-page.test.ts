@@ -255,10 +255,12 @@ suite('the status page in Chromium', { skip }, () => {
     // A meeting that is over is no cause for concern.
     const state = page.getByText('finished', { exact: true })
     await state.waitFor()
-    const colors = (await page.evaluate(`['.meeting-state.finished', '.pill.on'].map((selector) => {
+    const colors = await page.evaluate<
+      [string, string][]
+    >(`['.meeting-state.finished', '.pill.on'].map((selector) => {
       const { color, backgroundColor } = getComputedStyle(document.querySelector(selector))
       return [color, backgroundColor]
-    })`)) as [string, string][]
+    })`)
     const [red = 0, green = 0, blue = 0] = (/\d+, \d+, \d+/.exec(colors[0]?.[0] ?? '')?.[0] ?? '')
       .split(', ')
       .map(Number)

@@ -127,7 +127,7 @@ test("the trial warns of a limit below the backup's size, and of one that a pape
   for (const [limit, warning] of [
     [1000, /no backup will arrive there/],
     [1_000_000, /grows with each paper/],
-  ]) {
+  ] as const) {
     place.fault = ({ headers }) => Number(headers['content-length']) > limit && { status: 413 }
     const { code, stderr } = await namePlace()
     assert.match(stderr, /a backup has .*takes no file of this size \(status 413/)

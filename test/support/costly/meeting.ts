@@ -76,7 +76,12 @@ async function* meetingCases({ plenum, sql }: Place): AsyncGenerator<Case> {
   }
   for (const form of ['record', 'record.csv', 'record.json']) {
     const request = get(`/meeting/${meeting.id}/${meeting.key(1)}/${form}`)
-    yield { what: form, play: async () => void (await ask(plenum, request, '\r\n0\r\n\r\n')) }
+    yield {
+      what: form,
+      play: async () => {
+        await ask(plenum, request, '\r\n0\r\n\r\n')
+      },
+    }
   }
 }
 
@@ -136,7 +141,12 @@ async function* requestCases({ plenum }: Place): AsyncGenerator<Case> {
     status: get('/__meetingstatus'),
     metrics: get('/metrics'),
   }))
-    yield { what, play: async () => void (await ask(plenum, request)) }
+    yield {
+      what,
+      play: async () => {
+        await ask(plenum, request)
+      },
+    }
 
   yield {
     what: 'pipelined requests: 32 are answered, the next one is refused, and the connection ends',
@@ -153,11 +163,15 @@ async function* requestCases({ plenum }: Place): AsyncGenerator<Case> {
   }
   yield {
     what: '10,000 pipelined requests',
-    play: async () => void (await ask(plenum, get('/livez').repeat(10_000))),
+    play: async () => {
+      await ask(plenum, get('/livez').repeat(10_000))
+    },
   }
   yield {
     what: '5,000 pipelined requests for a page',
-    play: async () => void (await ask(plenum, get(page).repeat(5000))),
+    play: async () => {
+      await ask(plenum, get(page).repeat(5000))
+    },
   }
 
   const post = (

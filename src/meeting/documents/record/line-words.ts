@@ -27,6 +27,7 @@ export function lineWords<English extends Catalogue>(
   { code, values }: Said,
   zone?: string,
 ): string[] {
+  // oxlint-disable-next-line typescript/no-unsafe-never -- a key that the catalogue lacks is still a string
   const t = (key: string, filled?: Filled): string => (texts.has(key) ? texts(key, filled) : key)
   const own: string[] = []
   const apart = (text: string): string => `${mark}${own.push(text) - 1}${mark}`

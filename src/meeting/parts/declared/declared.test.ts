@@ -5,6 +5,7 @@ import { seed } from '../../../../test/support/random.ts'
 import { SeededAssembly } from '../../../../test/support/seeded-assembly.ts'
 import { adoptedText } from '../../documents/minutes/decisions.ts'
 import { votesOf } from '../../documents/minutes/votes.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
 import { findStandings } from '../../minutes/standings.ts'
 import { figuresOf } from '../../documents/result-figures.ts'
 
@@ -114,7 +115,7 @@ class DeclaringAssembly extends SeededAssembly {
       annulled: !decided.has(result.id),
     }))
     const meeting = { polls, items: parts.agenda, seals: [] }
-    const facts = { ...meeting, standings: findStandings(meeting) } as never
+    const facts = { ...meeting, standings: findStandings(meeting) } as unknown as MinutesFacts
     for (const vote of votesOf(facts)) {
       const { id, outcome } = this.#results.get(vote.poll.id)
       const resolved = Array.from(adoptedText(vote).matchAll(/<(\d)>/g), ([, clause]) => Number(clause))

@@ -40,7 +40,7 @@ function settledBy(whole: Fact): MemberId[] {
 /** The proxies that come back if a check-in turns out to be a mistake. */
 export const displaced: Part<'displaced'> = {
   commands: {},
-  decide: (_meeting, _by, command) => command,
+  decide: (_meeting, _by, command): never => command,
   build: (stored = []) => new Map(stored.map((proxy) => [proxy.principal, proxy])),
   pack: (state) => Array.from(state.values()).sort((one, other) => one.principal - other.principal),
   apply({ assembly: { parts } }, whole) {

@@ -32,7 +32,7 @@ export function followLinkLog({ state, assembly }: Meeting, entries: readonly En
 /** What organisers do to a meeting's links, its chairs and the list of those invited. A site has no such log. */
 export const linkLog: Part<'linkLog'> = {
   commands: {},
-  decide: (_meeting, _by, command) => command,
+  decide: (_meeting, _by, command): never => command,
   build: (upTo = 0) => upTo,
   pack: (upTo) => upTo,
   apply({ assembly }, fact) {

@@ -5,7 +5,10 @@ export function memoryVault(): Vault {
   const values = new Map<string, unknown>()
   return {
     read: <Value>(name: string, fallback: Value) => (values.get(name) ?? fallback) as Value,
-    write: (name, value) => void (value === null ? values.delete(name) : values.set(name, value)),
+    write: (name, value) => {
+      if (value === null) values.delete(name)
+      else values.set(name, value)
+    },
     names: () => Array.from(values.keys()),
     watch: () => () => undefined,
     inherit: () => undefined,

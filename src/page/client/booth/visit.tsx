@@ -95,6 +95,7 @@ function useToolsOf(member: number): Tools {
   )
   return useMemo(() => {
     const acting = { give: (command: Command) => client.give({ ...command, as: member }) }
+    // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- a stand-in that only gives commands
     return { language, client: acting as MeetingClient, vault: memoryVault() }
   }, [])
 }

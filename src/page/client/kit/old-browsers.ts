@@ -12,10 +12,10 @@ if (!needed.every(Boolean) || !globals.every((name) => name in globalThis)) {
 
 /** The methods of arrays that return a changed copy, by the change. Pages share code with the server, which uses them. */
 const changes: Record<string, (copy: unknown[], ...given: never[]) => unknown> = {
-  toSorted: (copy, compare) => copy.sort(compare),
+  toSorted: (copy, compare?: (one: unknown, other: unknown) => number) => copy.sort(compare),
   toReversed: (copy) => copy.reverse(),
   toSpliced: (copy, ...given) => copy.splice(...(given as unknown as [number])),
-  with: (copy, index, value) => copy.splice(index, 1, value),
+  with: (copy, index: number, value: unknown) => copy.splice(index, 1, value),
 }
 for (const [name, change] of Object.entries(changes))
   if (!(name in Array.prototype))

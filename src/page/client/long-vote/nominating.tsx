@@ -116,7 +116,9 @@ export function Nominate(props: NominationsProps): JSX.Element {
       const answer = await request(`${linkPath}/vote.members?search=${encodeURIComponent(name)}`)
       return answer.ok ? ((await answer.json()) as Found) : 'failed'
     }
-    const take = (members: typeof found): void => void (isCurrent && setFound(members))
+    const take = (members: typeof found): void => {
+      if (isCurrent) setFound(members)
+    }
     const timer = setTimeout(() => void search().then(take, () => take('failed')), searchAfterMs)
     return () => {
       isCurrent = false

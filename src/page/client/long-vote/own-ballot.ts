@@ -35,7 +35,9 @@ export function useOwnBallot(client: VoteClient, vault: Vault, { secret }: VoteD
     if (stored !== null) keepConfirmed(stored)
     keepBegun(null)
   }
-  useEffect(() => void (hasArrived && end(counting)), [hasArrived])
+  useEffect(() => {
+    if (hasArrived) end(counting)
+  }, [hasArrived])
   // Another tab may have sent that ballot.
   useEffect(() => void (isLost && client.refresh()), [tracker])
   return {

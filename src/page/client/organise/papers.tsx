@@ -34,7 +34,9 @@ export function PaperChooser({ look, label, isBusy = false, isSingle, onChoose }
     if (currentTarget.files?.length) onChoose([...currentTarget.files])
     currentTarget.value = ''
   }
-  const open = (): void => void (isBusy || chooser.current?.click())
+  const open = (): void => {
+    if (!isBusy) chooser.current?.click()
+  }
   return (
     <>
       <button type="button" class={look} aria-disabled={isBusy} aria-busy={isBusy} onClick={open}>

@@ -133,7 +133,9 @@ export class PresenceClient {
 
   /** Asks the application to log this device out. */
   async logOut(): Promise<void> {
-    await this.#try(async () => void (await this.#act('logout', {})))
+    await this.#try(async () => {
+      await this.#act('logout', {})
+    })
   }
 
   retryNow(): void {

@@ -47,7 +47,9 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
     openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(index)}`, {
       viewport,
       // Skip the random delays.
-      beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
+      beforehand: async (page) => {
+        await page.addInitScript('Math.random = () => 0')
+      },
     })
 
   test('the chair sees who is at the door during a vote, and one press brings the waiting page in', async (t) => {

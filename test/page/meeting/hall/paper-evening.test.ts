@@ -37,7 +37,9 @@ const row = (page: Page, name: string, sum: number, online: number, hall: string
   page.locator('.tallies > li', {
     hasText: new RegExp(`^${name}\\D*${sum}\\s*Online: ${online} ${hall}`),
   })
-const noDelay = async (page: Page): Promise<void> => void (await page.addInitScript('Math.random = () => 0'))
+const noDelay = async (page: Page): Promise<void> => {
+  await page.addInitScript('Math.random = () => 0')
+}
 
 /** Chromium on Linux reads no codes, and tests have no camera: these stand-ins read whatever `window.card` says. */
 const camera = `
@@ -85,7 +87,11 @@ suite('a meeting in a hall', { skip }, async () => {
     )
     const indexes = Array.from({ length: 18 }, (_, n) => n + 3)
     const members = await Promise.all(indexes.map((index) => meeting.join(index, v1)))
-    const usher = await enter(1, { beforehand: async (page) => void (await page.addInitScript(camera)) })
+    const usher = await enter(1, {
+      beforehand: async (page) => {
+        await page.addInitScript(camera)
+      },
+    })
     const teller = await enter(2)
     await chairs({ type: 'open' })
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop, beforehand: noDelay })

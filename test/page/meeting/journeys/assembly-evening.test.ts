@@ -105,7 +105,9 @@ async function club(t: TestContext) {
       openPage(t, browser, plenum, path, {
         ...{ timezoneId: 'Europe/Berlin', ...options },
         // Secret ballots go without their random delay.
-        beforehand: async (page) => void (await page.addInitScript(`Math.random = () => 0; ${script}`)),
+        beforehand: async (page) => {
+          await page.addInitScript(`Math.random = () => 0; ${script}`)
+        },
       }),
     read: async (path: string, language = 'en'): Promise<string> =>
       (await plenum.get(path, { 'accept-language': language })).body,

@@ -62,7 +62,9 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       `/meeting/${meeting.id}/${meeting.key(1)}`,
       {
         viewport: smallPhone,
-        beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
+        beforehand: async (page) => {
+          await page.addInitScript('Math.random = () => 0')
+        },
       },
     )
     await said(member, text).waitFor()

@@ -36,7 +36,11 @@ suite('calling a member to a vote', { skip }, async () => {
     const staged = await stageAssembly(t, served, 5)
     const { chairs, enter } = staged
     await chairs({ type: 'open' })
-    const page = await enter(1, { beforehand: async (page) => void (await page.addInitScript(phoneParts)) })
+    const page = await enter(1, {
+      beforehand: async (page) => {
+        await page.addInitScript(phoneParts)
+      },
+    })
     await holds(page, 'calls.locks === 1')
     const openBox = await putSecretMotion(staged)
     await said(page, 'Your ballot paper is ready').waitFor()

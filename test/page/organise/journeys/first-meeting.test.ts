@@ -98,7 +98,9 @@ test(
     const meaning = page.getByRole('combobox', { name: 'Bedeutung von „Jugend“' })
     await click(button(page, /^1 Frage/))
     await assertInSight(meaning)
-    await click(meaning, async (field) => void (await field.selectOption('Ohne Stimme')))
+    await click(meaning, async (field) => {
+      await field.selectOption('Ohne Stimme')
+    })
     await click(button(page, '60 Mitglieder übernehmen'))
     await page.getByRole('button', { name: 'Anna Albrecht' }).waitFor()
     await click(link('Weiter: die Versammlung'))
@@ -112,7 +114,9 @@ test(
     await click(link('Versammlung vorbereiten'))
     await click(button(page, 'Regeln prüfen').last())
     await click(radio(page, 'Deutschland'))
-    await click(page.getByRole('combobox').first(), async (list) => void (await list.selectOption('Prozent')))
+    await click(page.getByRole('combobox').first(), async (list) => {
+      await list.selectOption('Prozent')
+    })
     await fill(page, '% der Mitglieder', '20')
     await click(page.getByLabel('Zulässig', { exact: true }), scrollAndPress)
     await fill(page, 'Ein Mitglied darf halten', '3')

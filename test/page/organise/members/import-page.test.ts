@@ -139,9 +139,9 @@ suite('the columns of an import', { skip }, async () => {
   const mailing = await openMailingClub()
   const browser = await launchChromium()
   after(() => browser.close())
-  beforeEach(
-    async () => void (await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`),
-  )
+  beforeEach(async () => {
+    await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
+  })
 
   const storedMembers = async (): Promise<string[]> =>
     (await club.ok('GET', '/members')).members.map(({ name, entitled, isVoteless, joined, groups }) =>

@@ -54,7 +54,12 @@ export function Columns({ columns, ...props }: ColumnsProps): JSX.Element {
       {listOf(shown.filter(({ at }) => !asidePlaces.has(at)))}
       {together.length > 0 && <UnusedQuestion columns={columns} {...props} />}
       {others.length > 0 && (
-        <details class="group" ref={(details) => void (isUnfolded && details?.setAttribute('open', ''))}>
+        <details
+          class="group"
+          ref={(details) => {
+            if (isUnfolded) details?.setAttribute('open', '')
+          }}
+        >
           <summary>{t('otherColumns', { count: others.length })}</summary>
           {listOf(others)}
         </details>

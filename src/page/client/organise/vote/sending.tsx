@@ -70,7 +70,9 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
     if (stored.when === null) await changeNotice(id, { when: wallTimeOf(desk.now, stored.zone) })
     await askDesk(id, 'release', {})
   }
-  const sent = async (): Promise<void> => void (await Promise.all([reloadList(), reload(), onChange()]))
+  const sent = async (): Promise<void> => {
+    await Promise.all([reloadList(), reload(), onChange()])
+  }
   const byLetter = async (): Promise<void> => {
     await release()
     await sent()

@@ -85,7 +85,9 @@ export function Vote({ id, tab: wanted, ...props }: SectionProps & { id: number;
   // A second officer may have confirmed the postal count meanwhile.
   const tab = wanted === 'post' && !desk.post ? '' : wanted
   const here = `vote/${id}`
-  const reload = async (): Promise<void> => void (await Promise.all([known.reload(), running.reload()]))
+  const reload = async (): Promise<void> => {
+    await Promise.all([known.reload(), running.reload()])
+  }
   const done = async (): Promise<void> => {
     await reload()
     goTo(here)

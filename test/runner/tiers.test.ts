@@ -17,13 +17,13 @@ const runsOf = (...tiers: Tier[]): string[] =>
 
 test('the innermost folder gives the tier, and a mark adds a runtime', () => {
   const tiersOf = (name) => hosts.map((host) => tierOf(`${name}.test.ts`, host))
-  assert.deepEqual(tiersOf('src/topic/ring'), ['quick', null, null, null])
-  assert.deepEqual(tiersOf('src/topic/signature'), ['first', null, null, null])
-  assert.deepEqual(tiersOf('test/runtimes/conformance'), ['first', 'first', 'first', 'second'])
-  assert.deepEqual(tiersOf('test/association/webhooks/webhooks'), ['first', 'second', null, null])
-  assert.deepEqual(tiersOf('test/association/mail/browser/mail-look'), ['second', null, null, null])
-  assert.deepEqual(tiersOf('test/page/meeting/page'), ['second', null, null, null])
-  assert.deepEqual(tiersOf('test/page/meeting/journeys/secret-page'), ['first', null, null, null])
+  assert.deepEqual(tiersOf('src/topic/ring'), ['quick', null, null])
+  assert.deepEqual(tiersOf('src/topic/signature'), ['first', null, null])
+  assert.deepEqual(tiersOf('test/runtimes/conformance'), ['first', 'first', 'second'])
+  assert.deepEqual(tiersOf('test/association/webhooks/webhooks'), ['first', 'second', null])
+  assert.deepEqual(tiersOf('test/association/mail/browser/mail-look'), ['second', null, null])
+  assert.deepEqual(tiersOf('test/page/meeting/page'), ['second', null, null])
+  assert.deepEqual(tiersOf('test/page/meeting/journeys/secret-page'), ['first', null, null])
   assert.equal(tiersOf('test/meeting/long/events-model')[0], 'second')
 })
 

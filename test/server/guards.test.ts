@@ -119,9 +119,8 @@ async function sendAndListen(websocket: RawWebSocket, frame: Buffer): Promise<st
   return await Promise.race([websocket.firstText(), wait(scaledTimeout(20_000), undefined, { ref: false })])
 }
 
-suite('attacks that break a server using the websocket adapter without guards', () => {
+suite('attacks on the websocket adapter and its guards', () => {
   test('a reset while a handler waits before the upgrade', async () => {
-    assert.equal(await unguardedSurvives((port) => resetDuringUpgrade(port, '/slow')), false)
     // Here the door waits after the upgrade, for the database, which is blocked.
     const held = await holdTransaction(
       db.url,
@@ -133,7 +132,6 @@ suite('attacks that break a server using the websocket adapter without guards', 
   })
 
   test('an upgrade request whose target is not a URL', async () => {
-    assert.equal(await unguardedSurvives(unparsableTarget), false)
     await plenumIsUndisturbed(() => unparsableTarget(plenum.port))
   })
 

@@ -42,13 +42,13 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
   const { createApps } = await import('../../src/app.ts')
   const { doors, loadDoor } = await import('../../src/doors.ts')
   const registry = { routes: () => new Hono().get('/metrics', (c) => c.text('')) }
-  const ownHost: MiddlewareHandler = async (_c, next) => await next()
+  const pass: MiddlewareHandler = async (_c, next) => await next()
   const retrier = (): undefined => undefined
   const upgradeRefused = (): undefined => undefined
   // Some routes exist only if a key is configured.
   const config = { keys: [{ secret: '' }] }
   const served = (await Promise.all(doors.map(loadDoor))).map((door) => ({ door, config, node: { retrier } }))
-  const edge = { registry, adminApart: true, ownHost, upgradeRefused }
+  const edge = { registry, adminApart: true, ownHost: pass, takeOver: pass, upgradeRefused }
   const deps = { doors: served, serving: {}, about: {}, proxy: {}, ...edge }
   const { app, admin } = createApps(deps as unknown as AppDeps)
   const routesOf = ({ routes }: Hono): Route[] => routes.filter(({ path }) => !path.endsWith('*'))

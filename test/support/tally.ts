@@ -8,8 +8,6 @@ type Ended = EventData.TestPass | EventData.TestFail
 
 const slowestShown = 10
 const reasonLines = 12
-/** Node 20 reports the tests that `--title` leaves out as skipped for this reason. */
-const otherTitle = 'test name does not match pattern'
 
 /** Reasons to skip that CI's machine may have, whatever it installs. */
 const machineLimits = [
@@ -84,7 +82,6 @@ export class Tally {
   #countResult(type: string, data: Ended, job: string): void {
     const { name, todo, details } = data
     const skip = todo ? 'it is marked as to do' : data.skip
-    if (skip === otherTitle) return
     const isSuite = details.type === 'suite'
     if (skip === undefined) this.#played.add(name)
     else this.#skippedIn.set(name, job)

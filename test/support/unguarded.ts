@@ -7,16 +7,6 @@ const app = new Hono()
 const adapter = createNodeWebSocket({ app })
 
 app.get(
-  '/slow',
-  async (_c, next) => {
-    await new Promise((resolve) => {
-      setTimeout(resolve, 500)
-    })
-    await next()
-  },
-  adapter.upgradeWebSocket(() => ({})),
-)
-app.get(
   '/ws',
   adapter.upgradeWebSocket(() => ({
     // oxlint-disable-next-line typescript/no-misused-promises -- the mistake that is shown

@@ -10,7 +10,7 @@ export const threadEndedCode = 'THREAD_ENDED'
 
 /**
  * A thread may keep as much as the process may, so the limit fails no work that fits the runtime's. The young generation, which a
- * busy thread fills, is a quarter of Node 20's usual one.
+ * busy thread fills, is smaller than Node's usual one.
  */
 function heapLimits(): WorkerOptions {
   // At a stated limit, Deno 2.9 drops a message's handler without any event, so its job would hold its locks for ever.

@@ -89,7 +89,7 @@ async function manyKeys(): Promise<void> {
 
 /** An application keeps ten chat rooms locked, while a client speaks in each. */
 async function heldRooms(): Promise<void> {
-  const sql = postgres<Record<string, never>>(database, { max: 1, onnotice: () => {} })
+  const sql = postgres<{ bigint: postgres.PostgresType }>(database, { max: 1, onnotice: () => {} })
   const rooms = Array.from({ length: 10 }, (_, room) => room + 1)
   const keys = await Promise.all(rooms.map((room) => invite(sql, 'Eve', room)))
   const people = await Promise.all(keys.map((key) => open(`/ws/chat?session_key=${key}`)))

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Sql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import { openPostgres } from '../test/support/postgres.ts'
 import { tether } from '../src/edge/process/tether.ts'
 import { createAssociation, createDatabase, createMeeting, createTemplate } from '../test/support/database.ts'
@@ -375,7 +375,7 @@ export class Stage {
 }
 
 /** Stores a line of `length` characters as the simplest server would: with its own INSERT and commit. */
-export async function commitLine(sql: Sql, meeting: Meeting, line: number, length: number): Promise<void> {
+export async function commitLine(sql: ISql, meeting: Meeting, line: number, length: number): Promise<void> {
   const sender = meeting.members[line % meeting.members.length]
   await sql`
     insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 
 /**
  * Throws where a file in node_modules is not what the patches below `root` make of it (patch-package does, after each
- * `npm ci` that runs scripts). postgres.js without its patch does not look broken: its tests of a lost connection do.
+ * `npm ci` that runs scripts). postgres.js without its patch does not look broken, but sessions lack their settings.
  */
 export function checkPatches(root = new URL('../', import.meta.url)) {
   const patches = new URL('patches/', root)

@@ -4,7 +4,7 @@
 import postgres from '../node_modules/postgres/types/index.js'
 
 export default postgres
-export type Column<Name extends string> = postgres.Column<Name>
+export { PostgresError } from '../node_modules/postgres/types/index.js'
 export type Row = postgres.Row
 export type RowList<Rows extends readonly unknown[]> = Rows & { count: number }
 
@@ -32,6 +32,6 @@ export interface TransactionSql extends ISql {
 
 /** What it has for running a pool is of no use to a job, and is missing in a thread. */
 export interface Sql extends ISql, Pick<postgres.Sql, 'end' | 'listen' | 'notify' | 'options'> {
-  reserve(): Promise<Sql & { release(): void }>
+  reserve(): Promise<ISql & { release(): void }>
   begin<Result>(work: (tx: TransactionSql) => Result | Promise<Result>): Promise<Result>
 }

@@ -26,8 +26,8 @@ type Component = {
 
 /** The bundled packages that differ from their published versions. */
 const repaired: Readonly<Record<string, string>> = {
-  postgres: 'Repaired by patches/postgres+3.4.9.patch; the hash is that of the package before.',
   '@hono/node-ws': 'Changed by patches/@hono+node-ws+1.3.2.patch; the hash is that of the package before.',
+  postgres: 'Repaired by patches/postgres+4.4.0.patch; the hash is that of the package before.',
   '@nats-io/transport-node':
     'Repaired by patches/@nats-io+transport-node+3.5.0.patch; the hash is that of the package before.',
 }

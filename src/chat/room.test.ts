@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { RecordingSocket } from '../../test/support/recording-socket.ts'
 import type { Metrics } from '../edge/metrics/metrics.ts'
 import { PageCache } from '../hub/page-cache.ts'
@@ -19,7 +19,7 @@ const bare = (id: number): string => `{"time":"t","user":"u","message":"m${id}"}
 
 /** A PostgreSQL error, as the driver throws it. */
 function refusedBy(code: string): Error {
-  const error = Object.create(postgres.PostgresError.prototype) as Error
+  const error = Object.create(PostgresError.prototype) as Error
   return Object.assign(error, { message: 'refused', severity: 'ERROR', code })
 }
 const live = '{"live":true}'

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { explainRefusal, isRefused, isSchemaFault, isUnavailable } from './failure.ts'
 
 /** A PostgreSQL error as the driver throws it. */
 const reported = (code: string, severity = 'ERROR'): Error =>
-  new postgres.PostgresError({
+  new PostgresError({
     code,
     severity,
     message: 'some words',
-  } as unknown as ConstructorParameters<typeof postgres.PostgresError>[0])
+  })
 
 const kindOf = (error: unknown): string =>
   [isUnavailable(error) && 'unavailable', isRefused(error) && 'refused'].filter(Boolean).join(' and ')

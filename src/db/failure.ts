@@ -1,4 +1,4 @@
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { codeOf, UnreadableNumber } from './pool.ts'
 import { fencedState, movedState, outdatedState } from './schema.ts'
 import { threadEndedCode } from '../edge/threads/thread.ts'
@@ -48,7 +48,7 @@ export const isUnwritable = (error: unknown): boolean =>
  */
 export const isOutdatedPlan = (error: unknown): boolean =>
   ['25P02', '26000'].includes(codeOf(error) ?? '') ||
-  (error instanceof postgres.PostgresError && error.routine === 'RevalidateCachedQuery')
+  (error instanceof PostgresError && error.routine === 'RevalidateCachedQuery')
 
 /**
  * Whether the error means that the database is temporarily unavailable, so a retry may succeed. No part of
@@ -69,7 +69,7 @@ export function isUnavailable(error: unknown): boolean {
 export function isRefused(error: unknown): boolean {
   if (error instanceof UnreadableNumber) return true
   return (
-    error instanceof postgres.PostgresError &&
+    error instanceof PostgresError &&
     error.severity === 'ERROR' &&
     !isUnavailable(error) &&
     ![fencedState, outdatedState, movedState].includes(error.code)
@@ -109,6 +109,6 @@ export const isSchemaFault = (error: unknown): boolean =>
 /** The table and constraint of a refusal, for the log; '' if the database does not name them. */
 export function whereRefused(error: unknown): { table: string; constraint: string } {
   const { table_name: table = '', constraint_name: constraint = '' } =
-    error instanceof postgres.PostgresError ? error : {}
+    error instanceof PostgresError ? error : {}
   return { table, constraint }
 }

@@ -1,15 +1,18 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { chownSync, readFileSync, statSync } from 'node:fs'
+import { createServer } from 'node:net'
+import type { AddressInfo, Server, Socket } from 'node:net'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
+import type { TestContext } from 'node:test'
 import type { Sql } from 'postgres'
 import type { Postgres } from '../../test/support/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
 import { scaledTimeout } from '../../test/support/timeouts.ts'
 import { parseDatabaseUrl } from './conninfo.ts'
 import { isUnavailable } from './failure.ts'
-import { arrayTypes } from './array-types.ts'
 import { describeError, openPool } from './pool.ts'
 
 const opened: Sql[] = []
@@ -17,7 +20,7 @@ let pg: Postgres
 
 before(async () => {
   const library = readFileSync(new URL('connection.js', import.meta.resolve('postgres')), 'utf8')
-  assert.ok(library.includes('socket === null'), 'the library is not repaired: npm run prepare')
+  assert.ok(library.includes("'25006'"), 'the library is not repaired: npm run prepare')
   pg = (await createCluster()).postgres
 })
 
@@ -57,6 +60,22 @@ const failure = async (sql: Sql): Promise<unknown> =>
 
 const password = (): string => new URL(pg.url('postgres')).password
 
+/** Type OIDs and their array OIDs (PostgreSQL's pg_type.dat), for the array types that statements may use. */
+const arrayTypes: readonly (readonly [type: number, array: number])[] = [
+  [16, 1000], // boolean
+  [17, 1001], // bytea
+  [20, 1016], // bigint
+  [21, 1005], // smallint
+  [23, 1007], // integer
+  [25, 1009], // text
+  [27, 1010], // tid
+  [701, 1022], // double precision
+  [1043, 1015], // varchar
+  [1184, 1185], // timestamptz
+  [2950, 2951], // uuid
+  [3802, 3807], // jsonb
+]
+
 test('arrays are sent and read by their type OIDs, which match PostgreSQL’s', async () => {
   const sql = open(pg.url('postgres'))
   const types = await sql<{ type: number; array: number }[]>`
@@ -66,6 +85,7 @@ test('arrays are sent and read by their type OIDs, which match PostgreSQL’s', 
     types.map(({ type, array }) => [type, array]),
     arrayTypes,
   )
+  for (const [, array] of arrayTypes) assert.deepEqual(sql.options.parsers[array]?.('{}'), [], String(array))
   const texts = ['', 'a,b', '{"', 'NULL']
   const [row] = await sql`select ${texts}::text[] texts, ${[]}::text[] none, ${[1, 2]}::bigint[] numbers`
   assert.deepEqual({ ...row }, { texts, none: [], numbers: [1, 2] })
@@ -262,6 +282,51 @@ test('if no host answers, every statement fails immediately, however many came b
   }
 })
 
+/** The port of a server that is not PostgreSQL. */
+async function impostor(context: TestContext, onData: (socket: Socket) => void): Promise<number> {
+  const server: Server = createServer((socket) =>
+    socket.on('error', () => {}).on('data', () => onData(socket)),
+  )
+  context.after(() => server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return (server.address() as AddressInfo).port
+}
+
+test('a silent host does not use up the time of the next one', async (context) => {
+  const silent = await impostor(context, () => {})
+  const sql = open(
+    `host=127.0.0.1,${pg.socketDir} port=${silent},${pg.port} user=postgres dbname=postgres sslmode=prefer connect_timeout=2`,
+  )
+  assert.equal((await sql`select 1`).length, 1)
+})
+
+test('if a server hangs up, each statement fails after one attempt of its own', async (context) => {
+  let attempts = 0
+  const port = await impostor(context, (socket) => {
+    attempts++
+    socket.end()
+  })
+  const sql = open(`host=127.0.0.1 port=${port} dbname=postgres sslmode=disable`)
+  for (let statements = 1; statements < 5; statements++) {
+    assert.equal(isUnavailable(await failure(sql)), true)
+    assert.equal(attempts, statements)
+  }
+})
+
+test('a prepared statement that is cancelled at a lock is not sent again', async () => {
+  const sql = open(pg.url('postgres'), { max: 1 })
+  await sql`create table locked (n int)`
+  const read = async (): Promise<unknown> => await sql`select from locked where n = ${1}`
+  await read()
+  await open(pg.url('postgres')).begin(async (tx) => {
+    await tx`lock table locked`
+    const refused = assert.rejects(read(), /due to user request/)
+    while ((await tx`select pg_cancel_backend(pid) from pg_locks where not granted`).length === 0)
+      await tick(10)
+    await refused
+  })
+})
+
 test('only a server of the requested kind is used', async () => {
   const place = `host=${pg.socketDir},${pg.socketDir} port=${pg.port} user=postgres dbname=postgres`
   for (const wanted of ['primary', 'read-write', 'prefer-standby'])
@@ -279,7 +344,6 @@ const tick = async (ms: number): Promise<void> => {
   })
 }
 
-// This is the reason for patches/postgres+3.4.9.patch.
 test(
   'a database restart fails the running transactions, but no later ones',
   { timeout: scaledTimeout(30_000) },

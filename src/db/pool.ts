@@ -2,7 +2,6 @@ import type { Socket } from 'node:net'
 import postgres from 'postgres'
 import type { Sql } from 'postgres'
 import { tryWrite } from '../edge/sockets/try-write.ts'
-import { arrayTypes } from './array-types.ts'
 import { ConnectError, connectTo } from './connect.ts'
 import type { DatabaseHost, DatabaseOptions, SessionAttrs } from './conninfo.ts'
 import { readFairly } from './fair-reading.ts'
@@ -62,24 +61,36 @@ export function openPool(options: DatabaseOptions, pool: PoolOptions): Sql {
     idle_timeout: null,
     max_lifetime: null, // a session may hold an advisory lock
     keep_alive: keepAliveSeconds,
-    max_pipeline: 100,
+    // A statement waits for a free connection, not behind one that may wait for a lock. Those of one transaction are
+    // still sent together.
+    max_pipeline: 1,
+    scheduler: false,
     backoff: (failures: number) => Math.min(0.05 * 2 ** failures, maxRetrySeconds),
     onnotice: () => {},
     onnotify: pool.onNotify,
+    // The library would take these from the environment.
+    min: 0,
+    queue_timeout: 0,
+    query_timeout: 0,
     ssl: false,
     sslnegotiation: null,
-    target_session_attrs: undefined,
+    channel_binding: 'disable',
+    require_auth: 'password,md5,gss,sspi,scram-sha-256,none',
+    target_session_attrs: 'any',
     prepare: true,
     debug: false,
     // Built-in types have fixed OIDs, so sessions need not fetch them.
     fetch_types: false,
-    array_types: arrayTypes,
+    // Dates, booleans and bytes are sent with their type, so that a statement cannot take them for something else.
+    infer: true,
     types: { bigint: wholeNumbers },
     publications: 'alltables',
   }
   // The library's types lack `socket`, and lists of hosts.
   const open = (socket: () => Promise<Socket>, changes?: { max: number }): Sql =>
-    postgres({ ...library, ...changes, socket } as unknown as postgres.Options<Record<string, never>>)
+    postgres({ ...library, ...changes, socket } as unknown as postgres.Options<{
+      bigint: postgres.PostgresType
+    }>)
   const dial = async (place: DatabaseHost): Promise<Socket> => {
     const socket = await connectTo(place, options.tls, options.connectTimeoutSeconds)
     pool.onConnection?.(1)
@@ -277,6 +288,9 @@ function watchSilence(socket: Socket, silenceMs: number | null): Socket {
 
 /** Gives an error's code and message in one line, for logs: no statement, no parameters, no stack. */
 export function describeError(error: unknown): string {
+  // The library has one code for every lost connection.
+  if (codeOf(error) === 'CONNECTION_CLOSED' && error instanceof Error && codeOf(error.cause) !== null)
+    return describeError(error.cause)
   const code = codeOf(error)
   const message = messageOf(error)
   return (code === null || message.includes(code) ? message : `${code}: ${message}`)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { Batcher } from './batcher.ts'
 
 /** An error with which the database refuses data because of its content. */
-const refusal = Object.assign(Object.create(postgres.PostgresError.prototype) as Error, {
+const refusal = Object.assign(Object.create(PostgresError.prototype) as Error, {
   severity: 'ERROR',
   code: '22021',
   message: 'no such character',

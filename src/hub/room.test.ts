@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { movedState } from '../db/schema.ts'
 import { Room } from './room.ts'
 import { watchSleep } from './sleep.ts'
@@ -8,7 +8,7 @@ import { Conflict, type FailurePolicy, RoomClosed } from './room-rules.ts'
 
 const lost = Object.assign(new Error('lost'), { code: 'ECONNRESET' })
 /** A PostgreSQL error as the driver throws it. */
-const refused = Object.assign(Object.create(postgres.PostgresError.prototype) as Error, {
+const refused = Object.assign(Object.create(PostgresError.prototype) as Error, {
   message: 'refused',
   severity: 'ERROR',
   code: '22021',

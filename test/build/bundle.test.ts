@@ -83,7 +83,7 @@ suite('the bundle', { concurrency: 4 }, () => {
       )
     await check()
     await appendFile(join(base, 'node_modules', 'postgres', 'src', 'index.js'), '\n')
-    await assert.rejects(check(), /index\.js is not as patches\/postgres\+3\.4\.9\.patch leaves it/)
+    await assert.rejects(check(), /index\.js is not as patches\/postgres\+4\.4\.0\.patch leaves it/)
   })
 
   test('the bundle runs alone in a folder, under any name', async (t) => {

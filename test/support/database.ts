@@ -11,7 +11,6 @@ import { newKey, pgeuSchema } from '../../src/secretariat/site-tables.ts'
 import { rememberChance } from './chance.ts'
 import { openPostgres } from './postgres.ts'
 import type { Postgres } from './postgres.ts'
-import { arrayTypes } from '../../src/db/array-types.ts'
 
 /** The template databases: one with Plenum's tables, if the runner created them, and one without. */
 export const templateName = 'plenum_template'
@@ -76,10 +75,11 @@ export function connect(url: string, max = 1, idleSeconds = 2): Sql {
     idle_timeout: idleSeconds,
     onnotice: () => {},
     fetch_types: false,
-    array_types: arrayTypes,
+    infer: true,
+    max_pipeline: 1,
     types: { bigint },
   }
-  return postgres(url, options as unknown as postgres.Options<Record<string, never>>)
+  return postgres<{ bigint: postgres.PostgresType }>(url, options)
 }
 
 /** Creates a database with empty pgeu tables, and Plenum's own tables if the runner has created them. */

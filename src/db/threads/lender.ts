@@ -1,6 +1,6 @@
 // The server's side of a loan. A thread has no connection of its own, so it can do nothing that its caller could not.
 
-import postgres, { type ISql, type Sql, type TransactionSql } from 'postgres'
+import { PostgresError, type ISql, type Sql, type TransactionSql } from 'postgres'
 import type { Channel } from '../../edge/threads/channel.ts'
 import { keepAcrossThreads } from '../../edge/threads/errors.ts'
 import type { Retry } from '../contention.ts'
@@ -8,7 +8,7 @@ import { UnreadableNumber } from '../pool.ts'
 import type { ServerOffer, ThreadOffer } from './protocol.ts'
 import { relayStatement } from './relay.ts'
 
-keepAcrossThreads('PostgresError', postgres.PostgresError)
+keepAcrossThreads('PostgresError', PostgresError)
 keepAcrossThreads('UnreadableNumber', UnreadableNumber)
 
 /** PostgreSQL ends a transaction from which it hears nothing for long, as while a thread computes. */

@@ -33,6 +33,7 @@ test('a borrowed connection gives the rows that the driver gives', async () => {
   const rows = await borrowing(read)
   assert.deepEqual([...rows], [...(await read(db.sql))])
   assert.equal(rows.count, 996)
+  assert.deepEqual([...(await borrowing(read))], [...rows], 'once the statement is prepared')
 })
 
 test('transactions and savepoints roll back, errors keep their kind, and a loan ends with its work', async () => {

@@ -1,7 +1,7 @@
 // Runs a thread's statement on one of the server's connections.
 
 import type postgres from 'postgres'
-import type { Column, ISql, Row } from 'postgres'
+import type { ISql, Row } from 'postgres'
 import type { ColumnForm, RowBatch, SqlPart } from './protocol.ts'
 
 const batchBytes = 64 * 1024
@@ -34,20 +34,19 @@ function rebuild(sql: ISql, part: SqlPart): unknown {
   }
 }
 
-function formOf({ type, parser }: Column<string>): ColumnForm {
+function formOf({ type, parser }: postgres.Column<string>): ColumnForm {
   if (type === typeIds.json || type === typeIds.jsonb) return 'json'
   if (type === typeIds.bytea) return 'bytes'
   return parser ? 'parsed' : 'text'
 }
 
 /** Bytes are copied, because a message would take along the whole buffer of which they are a part. */
-function cellOf(bytes: Buffer, column: Column<string>, isBinary: boolean): unknown {
+function cellOf(bytes: Buffer, column: postgres.Column<string>): unknown {
   const { parser } = column
-  if (isBinary) return new Uint8Array(bytes)
   if (!parser || formOf(column) === 'json')
     return bytes.length < longCellBytes ? bytes.toString() : new Uint8Array(bytes)
-  // The driver's parsers of arrays begin after the brace.
-  return parser(bytes.toString('utf8', 'array' in parser ? 1 : 0))
+  const value = parser(bytes.toString())
+  return value instanceof Uint8Array ? new Uint8Array(value) : value
 }
 
 /** Passes rows to `send` as they arrive, so that the server never holds a large result. Returns the last ones. */
@@ -56,18 +55,17 @@ export async function relayStatement(
   statement: SqlPart,
   send: (batch: RowBatch) => void,
 ): Promise<{ last: RowBatch; count: number }> {
-  const query = rebuild(sql, statement) as postgres.PendingQuery<Row[]> & { binary?: boolean[] | null }
+  const query = rebuild(sql, statement) as postgres.PendingQuery<Row[]>
   let batch: RowBatch = { from: 0, columns: [], rows: [] }
   let size = 0
-  const { count } = await query.raw().forEach((row: (Buffer | null)[], result) => {
-    const { columns } = result.statement
+  const { count } = await query.raw().forEach((row: (Buffer | null)[], { columns }) => {
     if (batch.columns.length < columns.length)
       batch = { ...batch, columns: columns.map((column) => ({ name: column.name, form: formOf(column) })) }
     batch.rows.push(
       columns.map((column, n) => {
         const bytes = row[n]
         size += 8 + (bytes?.length ?? 0)
-        return bytes ? cellOf(bytes, column, query.binary?.[n] === true) : null
+        return bytes ? cellOf(bytes, column) : null
       }),
     )
     if (size < batchBytes) return

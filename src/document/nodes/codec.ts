@@ -1,5 +1,5 @@
 /** The messages between nodes about a document, as JSON with bytes in Base64. */
-import postgres from 'postgres'
+import { PostgresError } from 'postgres'
 import { codeOf } from '../../db/pool.ts'
 import type { RoomCodec } from '../../hub/nodes/contracts.ts'
 import type { Permissions } from '../draft.ts'
@@ -153,7 +153,7 @@ export const documentCodec: RoomCodec<View, Request, PackedFact, Request> = {
   // The SQLSTATE determines the error that a client or an application gets.
   explain: (error) => codeOf(error) ?? '',
   refusal: (code) =>
-    Object.assign(new postgres.PostgresError(''), {
+    Object.assign(new PostgresError(''), {
       message: "the database has refused it at the document's owner",
       severity: 'ERROR',
       code,

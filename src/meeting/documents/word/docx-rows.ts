@@ -5,7 +5,7 @@ import { strFromU8, strToU8, unzipSync, Zip, ZipDeflate } from 'fflate'
 import { markup } from '../../../edge/html/markup.ts'
 
 /** The text of each cell of a model row. Nothing else in a document may have it. */
-export const blank = '\ufffe'
+export const blank = '\ufdd0'
 
 export type Rows = readonly (readonly string[])[]
 

@@ -12,7 +12,7 @@ const printed = (title, blocks) => ({ above: 'Minutes', title, blocks, foot: tit
 test('each table gets all its own rows, in order, and their cells stay text', async () => {
   const many = Array.from({ length: 450 }, (_, n) => [`Member ${n}`, 'yes'])
   const blocks = [...table(['Name', 'There'], many), ...table(['Note'], [['<w:tr> & $& \ufffe\nnext']])]
-  const files = unzipSync(await docxOf(printed('Club \ufffe', blocks), minutesTexts('en')))
+  const files = unzipSync(await docxOf(printed('Club \ufffe \ufdd0', blocks), minutesTexts('en')))
   const rows = strFromU8(files['word/document.xml']).match(/<w:tr>.*?<\/w:tr>/g)
   const textsIn = (row) => Array.from(row.matchAll(/<w:t [^>]*>(.*?)<\/w:t>/g), ([, text]) => text)
   assert.deepEqual(rows.map(textsIn), [

@@ -43,9 +43,9 @@ const heading = (size: number, before: number, outlineLevel: number) => ({
   paragraph: { spacing: { before, after: 60 }, keepNext: true, outlineLevel },
 })
 
-/** XML cannot hold control characters, nor these two. A file with one would not open. */
+/** XML cannot hold control characters, nor the last two of these: a file with one would not open. The first is `blank`. */
 const writable = (text: string): string =>
-  withPlainSigns(cleanText(text)).replace(/[\ufffe\uffff]/g, '\ufffd')
+  withPlainSigns(cleanText(text)).replace(/[\ufdd0\ufffe\uffff]/g, '\ufffd')
 
 /** A run ends after each brace, because the library fills in some names that it finds between braces. */
 const runs = (text: string, look: IRunOptions = {}): TextRun[] =>

@@ -228,7 +228,7 @@ async function open(t: TestContext, house: NodesFixture, members: number): Promi
 const rules = [
   {
     name: 'answers are sent after the commit',
-    place: /(await this\.#carryOut\(view, decision\);)\s*(hooks\.answer\(decision\.answers\);)/,
+    place: /(await this\.#carryOut\(view\d*, decision\);)\s*(hooks\.answer\(decision\.answers\);)/,
     instead: '$2 $1',
     play: loseCommit,
     found: /acknowledged, and not stored: not stored at once/,

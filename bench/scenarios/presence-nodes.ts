@@ -309,7 +309,7 @@ async function countPolls(stage: Stage, ports: readonly number[], token: string)
   const proxy = await openTcpProxy(ports)
   const heard = proxy.listenIn()
   const extraHeaders = { authorization: `Bearer ${token}` }
-  const client = io(`http://127.0.0.1:${proxy.port}`, { forceNew: true, extraHeaders })
+  const client = io(`http://127.0.0.1:${proxy.port}`, { forceNew: true, forceNode: true, extraHeaders })
   stage.after(async () => {
     client.close()
     await proxy.close()

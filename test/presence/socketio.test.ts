@@ -51,7 +51,11 @@ const require = createRequire(import.meta.url)
 /** Connects a client that records the events it receives. */
 function connect(t: TestContext, version: string, options: object) {
   const io = require(`socket.io-client-${version}`) as Connect
-  const client = io(`http://127.0.0.1:${proxy.port}`, { forceNew: true, ...options })
+  const client = io(`http://127.0.0.1:${proxy.port}`, {
+    forceNew: true,
+    forceNode: version < '3',
+    ...options,
+  })
   t.after(() => client.close())
   const heard: unknown[][] = []
   for (const event of ['connect', 'connect_error', 'error', 'disconnect', 'event', 'reply', 'peer'])

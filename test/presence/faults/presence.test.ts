@@ -18,11 +18,14 @@ const rounds = isLong ? 30 : 3
 /** An application that rejects half of the calls, and records the sequence numbers that it accepted. */
 async function openWebhook(t: TestContext, random: Random): Promise<{ url: string; seqs: number[] }> {
   const seqs: number[] = []
+  let refusals = 0
   const server = createServer((request, response) => {
     let body = ''
     request.on('data', (part: Buffer) => (body += part.toString()))
     request.on('end', () => {
-      const isTaken = random.chance(0.5)
+      // The server's pause doubles with each refusal in a row.
+      const isTaken = random.chance(0.5) || refusals === 4
+      refusals = isTaken ? 0 : refusals + 1
       if (isTaken)
         seqs.push(...(JSON.parse(body) as { events: { seq: number }[] }).events.map(({ seq }) => seq))
       response.writeHead(isTaken ? 200 : 500).end()

@@ -66,7 +66,7 @@ test(
     const dialog = desk.getByRole('dialog')
     await press(link(desk, 'New…'))
     await press(link(desk, 'An election'))
-    await write(field(desk, 'What is the election for?'), 'Board election')
+    await write(field(desk, 'What is the election for?'), 'Election of the board')
     await unfold(desk, 'question', 'terms')
     await pick(desk.getByLabel('Preset'), 'PostgreSQL Europe’s election')
     await pick(desk.locator('[id$=-seats]'), '2 seats')
@@ -76,7 +76,7 @@ test(
     await button(desk, 'Send to 9 members').waitFor()
     await see(desk, 'pgeu-1-preview')
     await sendDraft(desk, 'Send to 9 members')
-    assert.match((await mailTo(smtp, 'Rae', /Board election/)).text, /needs a seconder/)
+    assert.match((await mailTo(smtp, 'Rae', /Election of the board/)).text, /needs a seconder/)
     const open = async (member: number): Promise<Page> =>
       await openPage(t, browser, club.plenum, `${await vote.pathOf(member)}/vote`, { viewport: smallPhone })
 

@@ -143,6 +143,46 @@ test('a server that is stopped right after a count leaves no answers in its fold
   await club.start(flags)
 })
 
+test('a vote leaves no backups although an older node, which records no periods, has opened or counted it', async () => {
+  const unanswered = await onlyTotals()
+  const before = await sendOne()
+  const [counted, whole, running] = [await onlyTotals(), await onlyTotals(), await onlyTotals()]
+  for (const vote of [counted, whole, running]) await vote.cast(bo, 1)
+  const { vote: secret } = await makeElection(club, { chair: ada })
+  await sendOne()
+  const [kept] = await localNames()
+  const file = await readFile(kept)
+  for (const vote of [counted, whole]) {
+    await vote.end()
+    await eventually('the answers are gone', isForgotten(vote))
+  }
+  await stop(club)
+  await writeFile(kept, file)
+  assert.deepEqual(await holding(counted), [kept])
+  const { sql } = club.db
+  await sql`update plenum.secret_period set until = null where vote_id = ${counted.id}`
+  await sql`delete from plenum.secret_period where vote_id in ${sql([whole.id, running.id, secret.id])}`
+
+  await club.start(flags)
+  await eventually('what the older node has counted is gone', isForgotten(counted))
+  const ids = [counted, whole, running, secret].map(({ id }) => id)
+  const periods = await sql`
+    select vote_id::int id, until is not null "hasEnded" from plenum.secret_period
+    where vote_id >= ${unanswered.id} order by vote_id`
+  assert.deepEqual(
+    [...periods],
+    ids.map((id, n) => ({ id, hasEnded: n < 2 })),
+  )
+  for (const vote of [running, secret]) {
+    await sendOne()
+    assert.notDeepEqual(await holding(vote), [])
+    await vote.desk('calloff', { reason })
+    await eventually('what the older node has opened is gone', isForgotten(vote))
+  }
+  assert.ok(place.files.has(before))
+  await unanswered.desk('calloff', { reason })
+})
+
 test('nothing is deleted off-site until a new backup has been read back from there', async () => {
   const vote = await onlyTotals()
   await vote.cast(bo, 1)

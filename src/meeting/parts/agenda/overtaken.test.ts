@@ -81,7 +81,7 @@ testMeetings(
 const asMoved = programme(4)
 const figuresIn = (text: string): string[] => text.match(/\d{4}/g) ?? []
 
-/** Each amendment gives one paragraph another figure, so those of one paragraph compete. The chair does what the desk offers. */
+/** Each amendment gives one paragraph another figure, so those of one paragraph compete. The chair keeps the mover's figure. */
 function play(random: Random, seen: Set<string>): void {
   const meeting = new PureMeeting([1, 2, 3].map((id) => [id, `Member ${id}`, false, '1']))
   function give(...steps): void {
@@ -214,7 +214,7 @@ for (const end of ['.', '!', ';']) {
   )
 }
 
-test('the proposed wording mixes no date from two amendments', () => {
+test('a draft that is brought up to date mixes no date from two amendments', () => {
   const [original, present, text] = ['1. Januar', '31. März', '15. Januar'].map(
     (day) => `Er ist am ${day} fällig.`,
   )

@@ -98,7 +98,7 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await assertInSight(ballot.locator('ins', { hasText: 'seldom' }))
   })
 
-  test('once its competitor is carried, no page shows an amendment against words that have gone', async (t) => {
+  test('once its competitor is carried, an amendment stands as it was moved until the chair has worded it', async (t) => {
     const { meeting, members, chair, phone } = await meetingWith(
       t,
       amendment('4500'),
@@ -132,8 +132,14 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await lookAt(chair, 'passages-confirm')
     await goOn(chair, /^Confirm/, /1024 → 3500/)
     await assertInSight(chair.getByText('1.1 was carried.'))
-    await assertPassage('overtaken', '4500', '3500')
+    await assertPassage('overtaken', '1024', '3500')
+    await assertInSight(button(chair, 'Change the text first', { disabled: true }), button(chair, 'It falls'))
     await lookAt(chair, 'passages-overtaken')
+    const field = chair.getByLabel('Change the motion’s text')
+    assert.equal(await field.inputValue(), paragraphOf(24, 2).replace('1024', '4500'))
+    await field.fill(paragraphOf(24, 2).replace('1024', '3500'))
+    await assertInSight(chair.locator('del', { hasText: '4500' }))
+    await lookAt(chair, 'passages-worded')
     await goOn(chair, 'Word it like this', 'Vote on the amendment', 'Start the vote')
     await assertInSight(radio(phone, 'Yes'))
     await assertPassage('second', '4500', '3500')

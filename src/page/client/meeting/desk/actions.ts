@@ -387,9 +387,9 @@ function atOvertaken(state: State, phase: Extract<Phase, { type: 'overtaken' }>)
     give: [{ type: 'fall', item: item.id }, ...(goOn(state, item).give ?? [])],
   }
   const links = dropping(state, item)
-  if (text.trim() === present) return { main: fall, links }
   // The words that were carried have to be confirmed first.
   if (motion.amended) return { main: { says: 'do.toMotion', ...begin(state, motion) }, beside: fall, links }
+  if (text.trim() === present) return { main: { says: 'wait.change' }, beside: fall, links }
   const reword: Command = { type: 'reword', item: item.id, text, original: present }
   return { main: { says: 'do.reword', give: [reword] }, beside: fall, links }
 }

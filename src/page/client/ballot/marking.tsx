@@ -138,7 +138,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
           <Paper key={voter?.for} name={`vote-${poll.id}`} terms={poll} choice={choice} onChoose={choose} />
         </fieldset>
       </div>
-      <div class="step-links">
+      <div class="step-links paper-links">
         {isForOthers && !voter && (
           <span class="hint" dir="auto">
             {allOf(voters)}{' '}

@@ -43,6 +43,12 @@ suite('an election on a member’s page', { skip }, async () => {
       button(page, 'Vote differently'),
       button(page, 'Leave it blank'),
     )
+    const who = page.locator('.who')
+    assert.equal(await who.textContent(), 'Zoë van den Berg + 2 proxies')
+    assert.ok(
+      await who.getByText('Zoë').evaluate((name) => name.scrollHeight - name.clientHeight < 8),
+      'no line of the voter’s name is cut off',
+    )
     for (const box of boxes.slice(0, 4)) await press(box)
     await press(button(page, 'One name too many', { disabled: true }))
     await assertFits(

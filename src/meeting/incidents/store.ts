@@ -113,16 +113,19 @@ export async function readHolds(sql: ISql, meeting: number, period: Period): Pro
   return holdsAmong(await readWhere(sql, meeting, isOf(sql, types)), period)
 }
 
+/**
+ * SQL for whether an incident tells of votes in advance that this member has all replaced or taken back since. The
+ * answers to a deleted item have a negative id, which an earlier incident does not name.
+ */
+const isOvertaken = (sql: ISql, member: number): PendingQuery<Row[]> => sql`
+  ${isOf(sql, ['advanceLapsed', 'advanceChanged', 'advanceRestored'])} and ids -> 'items' is not null and not exists (
+    select from plenum.written_vote v where v.meeting_id = long_incident.meeting_id and member_id = ${member}
+      and (ids -> 'items' @> to_jsonb(item_id) or item_id < 0) and (fate is not null or cast_at <= happened_at))`
+
 /** What a member's page shows. Of the `members` that an incident concerns, the others are given as 0. */
 export async function readNotices(sql: ISql, meeting: number, member: number): Promise<Incident[]> {
-  const shown = await readWhere(
-    sql,
-    meeting,
-    isOf(
-      sql,
-      typesWhere((one) => one.shown !== undefined),
-    ),
-  )
+  const types = typesWhere((one) => one.shown !== undefined)
+  const shown = await readWhere(sql, meeting, sql`${isOf(sql, types)} and not (${isOvertaken(sql, member)})`)
   return shown
     .filter((one) => kindOf(one.type).shown === 'all' || concernedBy(one).includes(member))
     .map((one) => ({

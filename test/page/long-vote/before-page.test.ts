@@ -14,12 +14,14 @@ import { link } from '../../support/organise-vote.ts'
 import { reach } from '../../support/vote-page.ts'
 
 async function look(page, name) {
-  const before = page.viewportSize()
+  const [before, top] = [page.viewportSize(), await page.evaluate('scrollY')]
   for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
     await page.setViewportSize(viewport)
     await picture(page, `before-${name}-${size}`)
   }
   await page.setViewportSize(before)
+  // A laptop's page is shorter, so the browser has scrolled it.
+  await page.evaluate(`scrollTo(0, ${top})`)
   await assertAccessible(page, name)
 }
 
@@ -114,10 +116,12 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await assertInSight(page.getByText('has lapsed'))
     await look(page, 'lapsed')
     await press(button(page, 'Vote in advance').first())
+    await page.getByText('This concerns your vote').waitFor()
     await reach(page.getByRole('radio', { name: 'No' }))
     await press(button(page, /^Review/))
     await press(button(page, 'Send my vote'))
     await page.getByText('Your vote is stored').waitFor()
+    assert.equal(await page.getByText('This concerns your vote').count(), 0)
     await button(page, 'Read the whole text').evaluate((one) => one.scrollIntoView({ block: 'center' }))
     await look(page, 'stored')
     await reach(button(page, 'Take my vote back'))

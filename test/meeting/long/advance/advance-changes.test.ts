@@ -247,6 +247,40 @@ test('a form counts for the version that it names, and never replaces an answer 
   assert.deepEqual(await decide(meeting, { ...onRoof, advanceKnown: true }), [1, 2, 0])
 })
 
+test('a member is told of a lapse until they have replaced each answer that it names, or taken it back', async () => {
+  const items = ['Roof', 'Boat', 'Dock'].map((title) => ({ ...roof, title }))
+  const { give, vote } = await prepare([], 'lapse', items)
+  const answer = async (member: number, ...answered: number[]): Promise<void> => {
+    const answers = answered.map((item) => ({ item, choice: yes }))
+    assert.equal((await vote.as(member, 'answers', { answers })).status, 200)
+  }
+  for (const member of [ben, cem, dora]) await answer(member, 1, 2, 3)
+  await give({ type: 'item', item: 1, text: 'Spend 900.', advanceKnown: true })
+  await answer(ben, 1)
+  await vote.as(cem, 'takeback', {})
+  assert.deepEqual(await Promise.all([ben, cem, dora].map((member) => noticesOf(vote, member))), [
+    [],
+    [],
+    ['advanceLapsed wording'],
+  ])
+  // The answers to a deleted item are stored under another id.
+  await give({ type: 'removeitem', item: 1, advanceKnown: true })
+  assert.deepEqual(await noticesOf(vote, dora), ['advanceLapsed wording'])
+
+  await answer(eva, 2, 3)
+  const { rules } = await vote.desk()
+  await give({
+    type: 'rules',
+    rules: { ...rules, advance: { ...rules.advance, amended: 'stand' } },
+    advanceKnown: true,
+  })
+  await answer(eva, 2)
+  assert.deepEqual(await noticesOf(vote, eva), ['advanceLapsed terms'])
+  await answer(eva, 3)
+  assert.deepEqual(await noticesOf(vote, eva), [])
+  assert.equal((await vote.desk()).incidents.filter(({ type }) => type === 'advanceLapsed').length, 3)
+})
+
 test('minutes verify with one check-in undone during the vote, and one that stays', async () => {
   const { desk, give, vote } = await prepare([ben, cem])
   await give({ type: 'open' })

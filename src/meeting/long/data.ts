@@ -523,7 +523,10 @@ export const voteFaults = {
     'The new end must be later than the old one and than now, and within a year of the opening',
   ],
   notReceivedInTime: [422, 'The day of receipt is not within the time of the vote'],
-  formTakenBack: [409, 'The member has taken back their vote in advance since this form arrived'],
+  formTakenBack: [
+    409,
+    'The member has taken back their vote in advance on or after the day this form arrived',
+  ],
   tooLarge: [413, 'The request has more than a mebibyte'],
   tooManyQuestions: [422, `A vote has at most ${longLimits.questions} questions`],
   sameQuestion: [422, 'Two questions have the same words'],

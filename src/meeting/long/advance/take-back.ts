@@ -50,7 +50,10 @@ export async function requireNotTakenBack(
   if (later) throw refused('overtaken')
 }
 
-/** A form that had arrived before the day of a take-back was taken back too, whether it had been entered or not. */
+/**
+ * A form that had arrived by the day of a take-back was taken back too, whether it had been entered or not. A form has
+ * no time of day, so on that day what the member did online goes first, as their online answer does.
+ */
 export async function requireLaterForm(
   tx: ISql,
   vote: Vote,
@@ -59,6 +62,6 @@ export async function requireLaterForm(
 ): Promise<void> {
   const [later] = await tx`
     select from plenum.taken_back where meeting_id = ${vote.meeting} and member_id = ${member}
-      and (taken_at at time zone ${vote.zone})::date > ${receivedOn}::text::date`
+      and (taken_at at time zone ${vote.zone})::date >= ${receivedOn}::text::date`
   if (later) throw refused('formTakenBack')
 }

@@ -109,16 +109,20 @@ test('a vote in advance is taken back, unless it is newer than the request or th
   assert.equal((await long.as(bo, 'takeback', {})).json.code, 'onlyInAdvance')
 })
 
-test('a form that arrived before a vote was taken back does not revive it', async () => {
-  const { vote } = await prepareMeeting(club, { chair: ada, items: [roof], meeting: { zone: 'UTC' } })
-  const enter = async (hours: number) => {
-    const paper = { member: bo, receivedOn: inHours(hours).slice(0, 10), answers: [{ item: 1, choice: 0 }] }
+test('only a form that arrived after the day on which a vote was taken back counts', async () => {
+  const { id, vote } = await prepareMeeting(club, { chair: ada, items: [roof], meeting: { zone: 'UTC' } })
+  const [earlier, today] = [-48, 0].map((hours) => inHours(hours).slice(0, 10))
+  const enter = async (receivedOn: string) => {
+    const paper = { member: bo, receivedOn, answers: [{ item: 1, choice: 0 }] }
     return (await vote.at(vote.officers, 'paper', paper)).json.code
   }
-  assert.equal(await enter(-48), undefined)
+  assert.equal(await enter(earlier), undefined)
   await vote.as(bo, 'takeback', {})
-  assert.deepEqual([await enter(-48), (await vote.desk()).turnout.voted], ['formTakenBack', 0])
-  assert.deepEqual([await enter(0), (await vote.desk()).turnout.voted], [undefined, 1])
+  for (const day of [earlier, today])
+    assert.deepEqual([await enter(day), (await vote.desk()).turnout.voted], ['formTakenBack', 0], day)
+  await club.db.sql`
+    update plenum.taken_back set taken_at = ${`${today}T00:00Z`}::text::timestamptz - interval '1 second' where meeting_id = ${id}`
+  assert.deepEqual([await enter(today), (await vote.desk()).turnout.voted], [undefined, 1])
   await mails()
 })
 

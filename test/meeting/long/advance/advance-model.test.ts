@@ -41,7 +41,8 @@ async function play(
   const ways = nodes.map((node) => new LongVote(node, id, vote.officers))
   const { rules } = await vote.desk()
   const [today, earlier] = [0, -72].map((hours) => inHours(hours).slice(0, 10))
-  const withdrawers = new Set<number>()
+  /** Whether a member's last take-back was today, or between the two days on which forms arrive. */
+  const withdrawers = new Map<number, 'today' | 'between'>()
   const mailsBefore = smtp.received.length
   let desk = await far.join(id, chair)
   let model = {
@@ -116,7 +117,8 @@ async function play(
     const { json } = await random
       .pick(ways)
       .at(vote.officers, 'paper', { member, receivedOn, form, answers: [{ item: now.item, choice }] })
-    const isTakenBack = withdrawers.has(member) && receivedOn === earlier
+    const isTakenBack =
+      withdrawers.has(member) && (receivedOn === earlier || withdrawers.get(member) === 'today')
     const isOnline = answerOf(member, now.item)?.isOnPaper === false
     assert.equal(json.code, isOnline ? 'votedOtherWay' : isTakenBack ? 'formTakenBack' : undefined)
     if (!json.code) store({ member, choice, shown, isOnPaper: true })
@@ -163,7 +165,10 @@ async function play(
       const { status, text, json } = await random.pick(ways).as(member, 'takeback', {})
       assert.equal(status, 200, text)
       assert.deepEqual([json.answers, json.outdated], [[], []])
-      withdrawers.add(member)
+      withdrawers.set(member, random.chance(0.5) ? 'today' : 'between')
+      if (withdrawers.get(member) === 'between')
+        await club.db.sql`
+          update plenum.taken_back set taken_at = taken_at - interval '2 days' where meeting_id = ${id} and member_id = ${member}`
       model.answers = model.answers.filter((one) => one.member !== member)
     },
     async takeBack() {

@@ -71,7 +71,8 @@ export function Desk({
   const talk = useTalk(state)
   const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
-  const phase = phaseOf(state, local)
+  // The end waits until the chair has said whether the meeting was adjourned.
+  const phase = phaseOf(state, state.silence ? { ...local, isEnding: false } : local)
   const [isWritingCount, setWritingCount] = useState(false)
   // The buttons change at the deadline.
   useTimeUp(state)

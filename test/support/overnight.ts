@@ -5,7 +5,7 @@ import type { Member } from './meeting-client.ts'
 
 const times = {
   membership_meetingmessagelog: ['t'],
-  'plenum.assembly': ['roll_fixed_at', 'stayed_at'],
+  'plenum.assembly': ['roll_fixed_at', 'stayed_at', 'silent_since', 'silence_noted_at'],
   'plenum.item': ['started_at', 'ended_at'],
   'plenum.poll': ['opened_at', 'closes_at', 'ended_at'],
   'plenum.stay': ['came', 'went'],

@@ -168,6 +168,18 @@ test('a chair who forgot to adjourn says so afterwards, and this morning’s arr
   for (const name of ['Cy', 'Di']) assert.match(full, new RegExp(`${name}\\W+yes\\W+${ended}`))
 })
 
+test('a second silence leaves the time of the first, which nobody has answered', async () => {
+  const congress = await openCongress()
+  await congress.night()
+  await toldOf(congress.desk, 'silence')
+  await congress.give(inHall(flo))
+  await congress.night()
+  await toldOf(congress.desk, 'silence', (silence) => silence?.checkedIn === 3)
+  await congress.give({ type: 'wasadjourned', yes: true, minutes: 20 })
+  const { polls, adjournments } = (await congress.finish()).file.facts
+  assert.equal(Date.parse(adjournments[0].at) - Date.parse(polls[0].ended), 20 * 60_000)
+})
+
 test('undoing this morning’s check-in leaves yesterday’s', async () => {
   const congress = await openCongress()
   await congress.night()

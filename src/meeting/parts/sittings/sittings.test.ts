@@ -199,7 +199,8 @@ testMeetings(
     [hours(15), reconnects(3), yes(), { present: [1, 2] }],
     [hours(9), adjourn, 'longSilence'],
     [hours(9), no, adjourn, 'done'],
-    [hours(9), inHall(6), hours(9), { silence: like({ checkedIn: 3 }) }],
+    [hours(9), inHall(6), hours(9), { silence: { since: 0, checkedIn: 3 } }],
+    [hours(9), goTo(1), hours(9), restart, yes({ minutes: 1000 }), 'done'],
   ],
   observe,
 )

@@ -49,7 +49,7 @@ function applyOwn(
     case 'fellSilent':
       state.doubted = Array.from(assembly.parts.hall.keys()).sort((one, other) => one - other)
       state.arrived = []
-      state.silentSince = state.activeAt
+      state.silentSince ??= state.activeAt
       state.activeAt = null
       return
     case 'stayed':

@@ -31,7 +31,8 @@ function statementFor(tx: ISql, meeting: number, write: SittingsTypes['write']):
           and adjourned_at = (select max(adjourned_at) from plenum.adjournment where meeting_id = ${meeting})`
     case 'fellSilent':
       return tx`
-        update plenum.assembly y set silent_since = ${activeAt(tx)}, silence_noted_at = now() where meeting_id = ${meeting}`
+        update plenum.assembly y set silent_since = coalesce(silent_since, ${activeAt(tx)}), silence_noted_at = now()
+        where meeting_id = ${meeting}`
     case 'stayed':
       return tx`
         update plenum.assembly set silent_since = null, silence_noted_at = null, stayed_at = now() where meeting_id = ${meeting}`

@@ -35,7 +35,7 @@ export type SittingsTypes = {
     adjournedAt: Millis | null
     /** The time of the last business; null once the silence after it is noted. */
     activeAt: Millis | null
-    /** What that time was, until the chair has answered. */
+    /** What that time was at the first silence that no chair has answered. */
     silentSince: Millis | null
   }
   stored: Sittings & Record<'adjournedAgoMs' | 'activeAgoMs' | 'silentAgoMs', number | null>

@@ -267,6 +267,27 @@ test('members propose items, and the chair and the secretary decide', () => {
   assert.deepEqual(listed(meeting), [' A', '1 B', ' C'])
 })
 
+test('what is accepted in the meeting goes before the closing item, whatever that is called', () => {
+  const accept = (item: number, more: object = {}) => ({ type: 'item', item, state: 'planned', ...more })
+  const goto = (item: number) => ({ type: 'goto', item })
+  const rows: [last: ReturnType<typeof add>, commands: { type: string }[], titles: string][] = [
+    [add('Close'), [accept(3)], 'Fees A Close B'],
+    [add('Thanks and coffee'), [accept(4), accept(3)], 'Fees B A Thanks and coffee'],
+    [add('Close'), [accept(3, { state: 'withdrawn' }), accept(3)], 'Fees A Close B'],
+    [add('Close'), [goto(1), goto(3)], 'Fees A Close B'],
+    [add('Close'), [accept(4, { before: 1 })], 'B Fees Close A'],
+    [add('Close'), [goto(2), accept(3)], 'Fees Close A B'],
+    [add('Budget', { kind: 'motion' }), [accept(3)], 'Fees Budget A B'],
+  ]
+  for (const [last, commands, titles] of rows) {
+    const { meeting, ask } = agendaOf('open')
+    for (const item of [add('Fees'), last]) ask(item)
+    for (const title of ['A', 'B']) ask({ type: 'propose', title }, eve)
+    for (const command of commands) assert.ok(Array.isArray(ask(command, ada)))
+    assert.equal(meeting.assembly.parts.agenda.map(({ title }) => title).join(' '), titles)
+  }
+})
+
 test('members cannot fill up the agenda, and the data sent to a chair on joining is limited', () => {
   const { meeting, ask } = agendaOf('open')
   const text = 'x'.repeat(27_000)

@@ -196,11 +196,23 @@ export function hasProposedLittle(agenda: Agenda, member: MemberId): boolean {
   return own.length < 10 && sumOf(own, textOf) <= maxWords
 }
 
-/** Accepted motions and reports of votes go before this item. */
+/** Reports of votes, and motions that are accepted before the opening, go before this item. */
 export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
   subItemsOf(agenda, null).find(
     ({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title),
   )
+
+/**
+ * The item before which a member's proposal goes as it comes onto the agenda of an open meeting: the last one that no
+ * member has proposed, if that is still to come and is neither a report nor there to be decided.
+ */
+function closingItemFor(agenda: Agenda, { by, label, parent }: Item): Item | undefined {
+  if (by === null || label !== '' || parent !== null) return undefined
+  const last = subItemsOf(agenda, null).findLast((one) => one.by === null && !isDropped(one.state))
+  const isClosing =
+    last?.kind === 'other' && last.state === 'planned' && subItemsOf(agenda, last.id).length === 0
+  return isClosing ? last : undefined
+}
 
 /** No item gets the id of one that was deleted: a draft, or a command that is under way, may still name that. */
 export const nextItemId = ({
@@ -269,10 +281,10 @@ export function changeItem(
     proposed: known.proposed && state === undefined,
     amended: known.amended && text === undefined,
   }
-  const isAccepted = known.proposed && known.kind === 'motion' && state === 'planned'
-  const last = lastBusinessOf(agenda)
+  const isMotion = known.proposed && known.kind === 'motion'
+  const last = isFixed ? closingItemFor(agenda, item) : isMotion && lastBusinessOf(agenda)
   const sibling = agenda.slice(agenda.indexOf(known) + 1).find((one) => one.parent === item.parent)
-  const next = (isAccepted && last ? last : sibling)?.id ?? null
+  const next = (state === 'planned' && last ? last : sibling)?.id ?? null
   const kept = keepsRivals ? counterMotionsOf(agenda, known) : []
   const followers = followersOf(agenda, known, item.state).filter((one) => !kept.includes(one))
   if (followers.some((one) => one.id === asked)) return underVote
@@ -368,7 +380,10 @@ export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agen
       ancestorsOf(agenda, next).includes(item) || (isBack && !item.voted && !isAmendment(item))
     return { ...item, state: isLeftOpen ? 'planned' : 'done' }
   })
-  return labelled(now ? closeAround(moved, now, ancestorsOf(moved, next)) : moved, true)
+  const after = now ? closeAround(moved, now, ancestorsOf(moved, next)) : moved
+  const begun = itemOf(after, id)
+  const closing = begun && closingItemFor(after, begun)
+  return labelled(closing ? placed(after, begun, closing.id) : after, true)
 }
 
 /**

@@ -231,8 +231,6 @@ function finish(meeting: Meeting, by: Attendee): Change | Rejection {
   // The question could end in a tie, which would then be decided after the end of the permanent record.
   if (questionOf(poll)) return refuse('voteUnderWay')
   if (isTieOpen(meeting)) return tieFirst
-  // The minutes would have yesterday's attendance stay until now. A program may have nobody to ask.
-  if (by.isPage && mayHaveAdjourned(meeting)) return refuse('longSilence')
   const { write, facts } = both(
     poll ? endPoll(poll, 'finished', meeting) : change({ lines: [] }),
     isInAssembly(meeting) ? closeItem(meeting, by) : change({ lines: [] }),

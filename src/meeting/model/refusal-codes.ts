@@ -233,7 +233,7 @@ export const refusalCodes = {
   notAdjourned: forPeople('The meeting is not adjourned', '`resume`'),
   longSilence: forPeople(
     'Nothing has happened for six hours: send wasadjourned to say whether the meeting was adjourned',
-    '`adjourn`, `newpoll` with a `kind`, `finish` from a client that has sent `page`, or `roll` that replaces a delegate who still counts as present',
+    '`adjourn`, `newpoll` with a `kind`, or `roll` that replaces a delegate who still counts as present',
     { label: 'Nothing has happened for six hours' },
   ),
   noSilence: forPeople('Nothing is in doubt', '`wasadjourned`, unless the event `silence` asks for it'),

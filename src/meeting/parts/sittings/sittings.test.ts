@@ -238,20 +238,6 @@ testMeetings(
   observe,
 )
 
-const finish = { type: 'finish' }
-
-testMeetings(
-  'a chair’s page cannot finish before it has said what happened, but a program can',
-  [open, hours(9)],
-  [
-    [opens(1), finish, 'longSilence'],
-    [opens(1), no, finish, 'done'],
-    [opens(1), yes(), finish, 'done'],
-    [finish, 'done'],
-  ],
-  observe,
-)
-
 const seatForEve = { type: 'roll', user: 6, entitled: true, replaces: 3 }
 const strike = (user) => ({ type: 'roll', user, entitled: false, reason: 'A substitute' })
 

@@ -71,8 +71,7 @@ export function Desk({
   const talk = useTalk(state)
   const showSide = useHiddenSide(talk)
   const preparing = usePrepare(state)
-  // The end waits until the chair has said whether the meeting was adjourned.
-  const phase = phaseOf(state, state.silence ? { ...local, isEnding: false } : local)
+  const phase = phaseOf(state, local)
   const [isWritingCount, setWritingCount] = useState(false)
   // The buttons change at the deadline.
   useTimeUp(state)

@@ -161,6 +161,8 @@ test('a vote leaves no backups although an older node, which records no periods,
   assert.deepEqual(await holding(counted), [kept])
   const { sql } = club.db
   await sql`update plenum.secret_period set until = null where vote_id = ${counted.id}`
+  // The server makes its own key only at the opening.
+  await sql`update plenum.long_vote set planned_at = now() - interval '1 week' where meeting_id = ${secret.id}`
   await sql`delete from plenum.secret_period where vote_id in ${sql([whole.id, running.id, secret.id])}`
 
   await club.start(flags)

@@ -32,7 +32,7 @@ export async function endSecretPeriod(tx: ISql, meeting: number): Promise<void> 
 export async function completeSecretPeriods(sql: ISql): Promise<void> {
   await sql`
     insert into plenum.secret_period (vote_id, since)
-    select meeting_id, coalesce(case when e.uuid is null then opened_at else least(planned_at, opened_at) end, now())
+    select meeting_id, coalesce(case when e.statement is null then opened_at else least(planned_at, opened_at) end, now())
     from plenum.long_vote l left join plenum.election e using (meeting_id)
     where not exists (select from plenum.secret_period where vote_id = l.meeting_id)
       and (e.uuid is not null

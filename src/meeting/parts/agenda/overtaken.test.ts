@@ -215,8 +215,21 @@ for (const end of ['.', '!', ';']) {
 }
 
 test('a draft that is brought up to date mixes no date from two amendments', () => {
-  const [original, present, text] = ['1. Januar', '31. März', '15. Januar'].map(
-    (day) => `Er ist am ${day} fällig.`,
-  )
-  assert.equal(againstPresent(present, { original, text }), text)
+  for (const carried of ['31. März', '1. März']) {
+    const [original, present, text] = ['1. Januar', carried, '15. Januar'].map(
+      (day) => `Er ist am ${day} fällig.`,
+    )
+    assert.equal(againstPresent(present, { original, text }), text)
+  }
 })
+
+const paying = (sum: number): string => asMoved.replace('1002', `${sum}`)
+testMeetings(
+  'the transcript has the words of an accepted amendment that is counted after all',
+  [
+    motion('Programme', { text: asMoved }),
+    amending(asMoved)(paying(15)),
+    [open, put(on(2, { declared: { result: 'accepted' } })), edit(1, { text: paying(15) })],
+  ],
+  [[put(on(2)), ({ lines }) => assert.match(lines.join('\n'), /Question 2.*\[1002 → 15\]/), 'done']],
+)

@@ -5,7 +5,7 @@ import { wordLines } from '../../voting/word-lines.ts'
 import type { PutWords } from '../../voting/words.ts'
 import { itemOf } from './items.ts'
 import { adoptingAnswer } from './standing/adopting.ts'
-import { againstPresent, presentText } from './standing/clashes.ts'
+import { againstPresent, presentText, shownIn } from './standing/clashes.ts'
 import { isNumbered, passagesOf, passageText, placesAsMoved } from './standing/passages.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
@@ -15,7 +15,7 @@ type Put = PutWords & Parameters<typeof adoptingAnswer>[0]
 /** An amendment of a long motion has its passages in place of the whole text. */
 function passagesPut(agenda: Agenda, amendment: Item): Pick<PutWords, 'text'> {
   const motion = itemOf(agenda, amendedMotion(amendment))
-  const present = motion && amendment.original ? presentText(agenda, motion) : ''
+  const present = motion && amendment.original ? shownIn(presentText(agenda, motion), amendment) : ''
   if (!isNumbered(present)) return {}
   const passages = passagesOf(present, againstPresent(present, amendment))
   const places = placesAsMoved(passages, amendment)

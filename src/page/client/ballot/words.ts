@@ -3,7 +3,7 @@
 import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-word.ts'
 import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
 import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
-import { againstPresent, isOvertaken, presentText } from '../../../meeting/parts/agenda/standing/clashes.ts'
+import { againstPresent, presentText, shownIn } from '../../../meeting/parts/agenda/standing/clashes.ts'
 import { isNumbered, paragraphsOf } from '../../../meeting/parts/agenda/standing/passages.ts'
 import { carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
@@ -42,15 +42,11 @@ function wordsOf(vote: Asked, agenda: readonly Item[]): ShownWords {
   return fold(words.text) === vote.question ? { text: '' } : words
 }
 
-/**
- * An amendment that is still open is shown in the motion as it is now, which another may have changed since.
- * If its own words have gone, it is shown as it was moved until a person has worded it.
- */
+/** An amendment that is still open is shown in the motion as it is now, which another may have changed since. */
 export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
-  const present = presentText(agenda, motion)
-  if (isOvertaken(present, item)) return item
+  const present = shownIn(presentText(agenda, motion), item)
   return {
     text: againstPresent(present, item),
     original: present,

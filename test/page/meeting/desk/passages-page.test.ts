@@ -98,6 +98,30 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await assertInSight(ballot.locator('ins', { hasText: 'seldom' }))
   })
 
+  test('the chair words only the paragraph that has changed, and the amendment keeps its other changes', async (t) => {
+    const both = text.replace('1024', '3500').replace('1003', '7')
+    const accepted = { purpose: 'amendment', anyway: true, declared: { result: 'accepted' } }
+    const { chair, phone } = await meetingWith(
+      t,
+      amendment('4500'),
+      { ...amendment(''), title: 'Both', text: both },
+      { type: 'newpoll', kind: 'motion', question: 'More', minutes: 5, item: 2, ...accepted },
+      { type: 'item', item: 1, text: text.replace('1024', '4500') },
+    )
+    await goOn(chair, /Both/)
+    const field = chair.getByLabel('Change the motion’s text')
+    assert.equal(await field.inputValue(), paragraphOf(24, 2).replace('1024', '4500'))
+    await field.fill(paragraphOf(24, 2).replace('1024', '3500'))
+    await goOn(chair, 'Word it like this', 'Vote on the amendment', 'Start the vote')
+    await radio(phone, 'Yes').waitFor()
+    assert.deepEqual(await phone.locator('.vote .changes :is(del, ins)').allTextContents(), [
+      '1003',
+      '7',
+      '4500',
+      '3500',
+    ])
+  })
+
   test('once its competitor is carried, an amendment stands as it was moved until the chair has worded it', async (t) => {
     const { meeting, members, chair, phone } = await meetingWith(
       t,

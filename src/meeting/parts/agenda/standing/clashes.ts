@@ -99,9 +99,15 @@ export function isOvertaken(present: string, amendment: Amendment): boolean {
   )
 }
 
-/** The present text as an amendment would leave it. Where both have changed the same words, the mover's sentences stand. */
-export function againstPresent(present: string, { original = present, text }: Amendment): string {
-  return asAmended(present, { original, text }) ?? withMoversSentences(present, { original, text })
+/** The text in which an amendment is shown. If its words have gone, that is the one it was moved on, until a person words it. */
+export const shownIn = (present: string, amendment: Amendment): string =>
+  isOvertaken(present, amendment) ? (amendment.original ?? present) : present
+
+/** The present text as an amendment would leave it. Where both have changed a sentence, the mover's stands whole. */
+export function againstPresent(present: string, amendment: Amendment): string {
+  const { original = present, text } = amendment
+  const merged = isOvertaken(present, amendment) ? null : asAmended(present, { original, text })
+  return merged ?? withMoversSentences(present, amendment)
 }
 
 /** The same, with as few of the mover's words as can be. It may mix two wordings, so it is only to compare with. */
@@ -111,6 +117,11 @@ export function leastAgainstPresent(present: string, { original = present, text 
     withMoversSentences(present, { original, text }, shortestSentencesOf)
   )
 }
+
+const edited = (text: string, edits: readonly Edit[]): string =>
+  edits
+    .toSorted((one, other) => one.from - other.from || one.to - other.to)
+    .reduceRight((words, { from, to, added }) => words.slice(0, from) + added + words.slice(to), text)
 
 /** The present text, with each sentence that an amendment changes as it was moved. */
 export function withMoversSentences(
@@ -122,7 +133,14 @@ export function withMoversSentences(
   const others = sentenceEdits(original, present, split).filter((other) =>
     own.every(({ from, to }) => other.to <= from || to <= other.from),
   )
-  return [...others, ...own]
-    .sort((one, other) => one.from - other.from || one.to - other.to)
-    .reduceRight((words, { from, to, added }) => words.slice(0, from) + added + words.slice(to), original)
+  return edited(original, [...others, ...own])
+}
+
+/** The present text, with only those changes of an amendment that touch no changed sentence. */
+export function withoutClashes(present: string, { original = present, text }: Amendment): string {
+  const others = sentenceEdits(original, present)
+  const own = sentenceEdits(original, text).filter(({ from, to }) =>
+    others.every((other) => other.to < from || to < other.from),
+  )
+  return edited(original, [...others, ...own])
 }

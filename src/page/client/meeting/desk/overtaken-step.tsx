@@ -4,29 +4,29 @@ import { changedLinesIn } from '../../../../meeting/parts/agenda/standing/passag
 import { carriedAmendments } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
-import type { Item } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'
 import type { Change } from './buttons.tsx'
 import { Heading, Wording } from './heading.tsx'
 import type { Phase } from './phase.ts'
 
-type OvertakenProps = Extract<Phase, { type: 'overtaken' }> & { state: State; onChange: Change }
+type Overtaken = Extract<Phase, { type: 'overtaken' }>
+type OvertakenProps = Overtaken & { state: State; onChange: Change }
 
-/** The paragraphs of the present text that an amendment is about, or the whole text if they are gone. */
-function placeIn(present: string, amendment: Item): { from: number; to: number } {
-  const { from, to } = changedLinesIn(againstPresent(present, amendment), present)
-  return from < to ? { from, to } : { from: 0, to: present.length }
+/** The paragraphs that the chair has to word, or the whole text if they are gone. */
+function placeIn({ item, present, start }: Overtaken): { from: number; to: number } {
+  const { from, to } = changedLinesIn(againstPresent(present, item), start)
+  return from < to ? { from, to } : { from: 0, to: start.length }
 }
 
 /**
  * An amendment whose words have changed, for the chair to word against the present text, or to let fall.
- * No wording is proposed: only a person knows which of the carried words the mover wants to keep.
+ * No wording is proposed for a changed sentence: only a person knows which of the carried words the mover wants to keep.
  */
 export function OvertakenStep({ state, onChange, ...phase }: OvertakenProps): JSX.Element {
-  const { item, motion, present, text } = phase
+  const { item, motion, present, start, text } = phase
   const carried = carriedAmendments(state.agenda, motion).filter((one) => areCompeting(one, item))
-  const { from, to } = placeIn(present, item)
-  const [before, after] = [present.slice(0, from), present.slice(to)]
+  const { from, to } = placeIn(phase)
+  const [before, after] = [start.slice(0, from), start.slice(to)]
   const words = text.slice(before.length, text.length - after.length)
   return (
     <>

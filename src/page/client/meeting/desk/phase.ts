@@ -6,7 +6,11 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
-import { isOvertaken, presentText } from '../../../../meeting/parts/agenda/standing/clashes.ts'
+import {
+  isOvertaken,
+  presentText,
+  withoutClashes,
+} from '../../../../meeting/parts/agenda/standing/clashes.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import type { SilenceData } from '../../../../meeting/parts/sittings/data.ts'
@@ -65,8 +69,8 @@ export type Phase =
   | { type: 'dividing'; item: Item; dividing: Dividing }
   /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
   | { type: 'amended'; item: Item; text: string; toWord: Item[] }
-  /** `text` is what the chair has made of the `present` text of the motion. */
-  | { type: 'overtaken'; item: Item; motion: Item; present: string; text: string }
+  /** `start` is the motion's `present` text with the amendment's changes that still fit, and `text` what the chair has made of that. */
+  | { type: 'overtaken'; item: Item; motion: Item; present: string; start: string; text: string }
   | { type: 'review'; item: Item | undefined; review: Review }
   | { type: 'silent'; silence: Exclude<SilenceData, null>; minutes: number | null }
   | { type: 'voting'; poll: Poll }
@@ -110,7 +114,8 @@ function overtakenOf({ agenda }: State, item: Item, wording: string | undefined)
   if (!motion || motion.voted || item.voted) return null
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, item)) return null
-  return { type: 'overtaken', item, motion, present, text: wording ?? present }
+  const start = withoutClashes(present, item)
+  return { type: 'overtaken', item, motion, present, start, text: wording ?? start }
 }
 
 /** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */

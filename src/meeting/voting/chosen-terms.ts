@@ -16,8 +16,6 @@ export type Chosen = Partial<{
   method: Omit<Election, 'seats'>
   majority: { majority: Terms['majority']; isMajorityChosen?: true }
   question: string
-  /** The answers of a choice; null for yes or no. */
-  choice: Pick<Terms, 'answers' | 'wordings'> | null
 }>
 
 export type TermName = keyof Chosen
@@ -43,9 +41,6 @@ export function chosenIn(terms: Partial<Omit<Terms, 'kind'>> & { isMajorityChose
   const { seats, ...method } = election
   return { ...chosen, seats, method }
 }
-
-export const choiceIn = ({ kind, answers = [], wordings }: Partial<Terms>): Required<Chosen>['choice'] =>
-  kind === 'choice' ? { answers, ...(wordings && { wordings }) } : null
 
 export const namesOf = (chosen: Chosen): TermName[] => Object.keys(chosen) as TermName[]
 

@@ -68,39 +68,6 @@ test('what was chosen for an item stays chosen', async (t) => {
     )
   })
 
-  await t.test('a choice keeps its answers, until yes and no are put or the item is reworded', async () => {
-    const { chair, put, next } = await meetingOn({ kind: 'motion', title: 'Trip' })
-    const answers = ['Oslo', 'Paris', 'Rome']
-    const wordings = ['We go to Oslo.', 'We go to Paris.', '']
-    const choice = { kind: 'choice', purpose: 'choice', answers, wordings, isMajorityChosen: false }
-    const kept = async () => {
-      const { choice, question, majority } = (await next())[1]
-      return { choice, question, majority }
-    }
-    const asPrepared = { choice: undefined, question: undefined, majority: undefined }
-    await put({ ...choice, question: 'Where?' })
-    await chair(cancel)
-    assert.deepEqual(await kept(), { ...asPrepared, choice: { answers, wordings }, question: 'Where?' })
-    await put({ ...choice, question: 'Where to?', majority: twoThirds, isMajorityChosen: true })
-    await chair(cancel)
-    assert.deepEqual((await kept()).majority, { majority: twoThirds, isMajorityChosen: true })
-    await put({ kind: 'motion', purpose: 'motion', question: 'Go?', isMajorityChosen: false })
-    await chair(cancel)
-    assert.deepEqual(await kept(), { ...asPrepared, question: 'Go?' })
-    await put({ ...choice, question: 'Which town?' })
-    await chair(cancel, { type: 'item', item: 1, title: 'Party' })
-    assert.deepEqual(await kept(), asPrepared)
-  })
-
-  await t.test('a prepared choice that was put as yes or no stays so', async () => {
-    const draft = { kind: 'choice', question: 'Where?', answers: ['Oslo', 'Paris'] }
-    const { chair, put, next } = await meetingOn({ kind: 'motion', title: 'Trip', draft })
-    await put({ kind: 'motion', purpose: 'motion', question: 'Oslo?' })
-    await chair(cancel)
-    const { choice, question } = (await next())[1]
-    assert.deepEqual([choice, question], [null, 'Oslo?'])
-  })
-
   await t.test(
     'an election keeps its first ballot’s terms, also once its run-off is annulled too',
     async () => {

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { QuestionResult } from '../../assembly/data.ts'
 import {
-  choiceIn,
   type Chosen,
   chosenIn,
   isSecrecyOrBar,
@@ -42,39 +41,17 @@ function isLaterRound(history: History, vote: PastVote): boolean {
   return stands || isLaterRound(history, repeated)
 }
 
-const preparedKind = ({ kind, draft }: Item): unknown =>
-  kind === 'election' ? kind : (draft?.['kind'] ?? 'motion')
-
-/** Whether a vote that does not stand has put this item alone, as a choice or as yes or no, and the item takes either. */
-function choosesAnswers({ acts }: History, item: Item, vote: PastVote): boolean {
-  const isEdited = acts.some(
-    (act) =>
-      act.type === 'termsEdited' &&
-      act.item === item.id &&
-      act.number >= vote.number &&
-      act.terms.includes('choice'),
-  )
-  const isVoid = !vote.outcome || Boolean(vote.annulled)
-  const takesEither = [preparedKind(item), vote.kind].every((kind) => kind === 'motion' || kind === 'choice')
-  return isVoid && takesEither && !isEdited && !vote.items && !vote.bloc
-}
-
-function chosenFor(history: History, item: Item, vote: PastVote): Chosen {
-  const { acts } = history
+function chosenFor({ acts }: History, item: Item, vote: PastVote): Chosen {
   const fitted = acts.filter((act) => act.type === 'electionChosen').find((act) => act.number === vote.number)
   const terms = {
     ...termsPut(vote, 0),
     ...(fitted && { election: fitted.election, majority: fitted.majority }),
   }
   const kind = terms.election || vote.bloc ? 'election' : vote.kind
-  const isAsPrepared = kind === preparedKind(item)
-  const fits = isAsPrepared || choosesAnswers(history, item, vote)
+  const fits = kind === (item.kind === 'election' ? item.kind : (item.draft?.['kind'] ?? 'motion'))
   const wasChosen: Partial<Record<TermName, boolean>> = {
     secrecy: vote.manner !== 'assent' && vote.manner !== 'declared',
-    majority:
-      kind === 'motion' || !isAsPrepared
-        ? vote.isMajorityChosen !== false
-        : !vote.bloc || fitted !== undefined,
+    majority: kind === 'motion' ? vote.isMajorityChosen !== false : !vote.bloc || fitted !== undefined,
     // A correction is a part of the question.
     question: !vote.items && !vote.correction,
   }
@@ -100,15 +77,6 @@ function keptOn(history: History, item: Item): Kept {
     const isOwn = vote.purpose !== 'side' && (vote.items ?? [vote.item]).includes(item.id)
     if (!isOwn || isLaterRound(history, vote)) continue
     const terms = newlyChosen(history, item, vote)
-    const [choice, repeated] = [choiceIn(termsPut(vote, 0)), repeatedBy(history, vote)]
-    const isRepeated = repeated && isDeepStrictEqual(choice, choiceIn(termsPut(repeated, 0)))
-    if (choosesAnswers(history, item, vote) && !isRepeated) {
-      // A majority among several answers is not one for yes or no, nor the reverse.
-      const wasChoice = chosen.choice === undefined ? preparedKind(item) === 'choice' : chosen.choice !== null
-      if (wasChoice !== (choice !== null)) delete chosen.majority
-      if (choice || preparedKind(item) === 'choice') terms.choice = choice
-      else delete chosen.choice
-    }
     const isEdited = (name: TermName): boolean => (edited[name] ?? 0) >= vote.number
     // A ranked count takes no majority.
     if (terms.method && isRanked(terms.method.method) && isEdited('majority')) delete terms.method

@@ -5,7 +5,7 @@ import type { ChosenElection, Terms } from '../../assembly/terms.ts'
 import type { QuestionTerms, Rules } from '../../assembly/data.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import type { QuestionDraft } from '../../model/question.ts'
-import { choiceIn, type Chosen, chosenIn, namesOf, type TermName } from '../../voting/chosen-terms.ts'
+import { type Chosen, chosenIn, namesOf, type TermName } from '../../voting/chosen-terms.ts'
 import { seatsIn } from '../../voting/item-kinds.ts'
 import { termsFor, withoutGuesses } from '../../voting/item-terms.ts'
 import { proposedMajority, proposedMethod } from '../../voting/usual-ballot.ts'
@@ -26,7 +26,7 @@ export function preparedTerms({ agenda, rules, board }: Prepared, item: Item): C
   const draft: Partial<Terms> = { ...item.draft, ...termsFor(agenda, item, withoutGuesses({ board })) }
   // A draft is stored unchecked.
   const terms = { ...draft, barred: Array.isArray(draft.barred) ? draft.barred : [] }
-  if (item.kind !== 'election') return { ...chosenIn({ mode: 'named', ...terms }), choice: choiceIn(terms) }
+  if (item.kind !== 'election') return chosenIn({ mode: 'named', ...terms })
   const election = { method: proposedMethod(rules), seats: seatsIn(item.title) }
   return chosenIn({ election, majority: proposedMajority(rules), ...terms })
 }
@@ -37,8 +37,7 @@ function editedTerms(before: Prepared, after: Prepared, item: Item): TermName[] 
   const [was, is] = [preparedTerms(before, known), preparedTerms(after, item)]
   const isReworded = known.title !== item.title || known.text !== item.text
   return namesOf(is).filter(
-    (name) =>
-      !isDeepStrictEqual(was[name], is[name]) || (isReworded && (name === 'question' || name === 'choice')),
+    (name) => !isDeepStrictEqual(was[name], is[name]) || (name === 'question' && isReworded),
   )
 }
 

@@ -387,24 +387,6 @@ test('an item is put anew with its own terms, and with those that the server has
   assert.deepEqual([held.says, held.set], ['do.putAnew', undefined])
 })
 
-test('an item is put anew as the choice, or the yes or no, that the chair had made of it', () => {
-  function putAnew(choice: object | null, draft: object | null = null): unknown[] {
-    const nextTerms = { 1: { choice } }
-    const state = stateOf([motion({ state: 'now', draft })], { result: resultOf(null), nextTerms })
-    const anew = linksOf(state).find(({ says }) => says === 'do.putAnew')
-    const { kind, answers, wordings, purpose } = pollIn(desk(state, 0, anew.set).give)
-    return [kind, answers, wordings, purpose]
-  }
-  const [answers, wordings] = [
-    ['Oslo', 'Paris'],
-    ['We go to Oslo.', ''],
-  ]
-  assert.deepEqual(putAnew({ answers }), ['choice', answers, undefined, 'motion'])
-  assert.deepEqual(putAnew({ answers, wordings }), ['choice', answers, wordings, 'choice'])
-  const prepared = { kind: 'choice', question: 'Where?', answers, wordings }
-  assert.deepEqual(putAnew(null, prepared), ['motion', ['Yes', 'No', 'Abstain'], undefined, 'motion'])
-})
-
 test('a cancelled vote is not declared, and its repeat waits until the server takes it', () => {
   const offers = (result: object) => {
     const { links, apart } = desk(stateOf([motion({ state: 'now' })], { result }), 1)

@@ -12,22 +12,15 @@ import {
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { isProposal } from '../../../../meeting/voting/words.ts'
 import { isAlike } from '../../forms/rules/rules.ts'
-import { termsOf, termsToPut, withKind, withSeats } from '../../forms/terms/terms.ts'
+import { termsOf, termsToPut, withSeats } from '../../forms/terms/terms.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State, UnstartedChoices } from '../../live/state.ts'
 import type { Review } from './phase.ts'
 
-/** A clause and an amendment get a yes or a no. */
-function withChoice(state: State, given: Draft, choice: Chosen['choice']): Draft {
-  if (choice === undefined || given.purpose === 'clause' || given.purpose === 'amendment') return given
-  const { wordings: _, ...terms } = given
-  return { ...withKind(terms, choice ? 'choice' : 'motion', state.assembly?.rules), ...choice }
-}
-
 function withChosen(state: State, given: Draft, chosen: Chosen): Draft {
   const { secrecy, barred, class: voters, seats, method, majority, question = given.question } = chosen
-  const terms: Draft = { ...withChoice(state, given, chosen.choice), question, ...majority }
+  const terms: Draft = { ...given, question, ...majority }
   if (secrecy) {
     delete terms.mode
     delete terms.manner

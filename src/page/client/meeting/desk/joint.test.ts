@@ -114,12 +114,6 @@ testRows(
   ],
 )
 
-testRows(
-  'a sub-item that the chair has made a choice is not taken with others',
-  (nextTerms) => idsOf(joinableItems(stateOf([item(1), own(2), own(3)], { nextTerms }), item(1))),
-  [[{ 2: { choice: { answers: ['Oslo', 'Paris'] } } }, [3]]],
-)
-
 const advised = (id: number, recommends: string) => own(id, { recommends })
 
 testRows(

@@ -2,7 +2,7 @@
 
 import { canBeJoined, jointWords } from '../../../../meeting/parts/agenda/joint-words.ts'
 import { descendantsOf, subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
-import { withKind } from '../../forms/terms/terms.ts'
+import { termsOf, withKind } from '../../forms/terms/terms.ts'
 import { optionFor } from '../../forms/terms/asked-majority.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { isHeading, type Item } from '../../live/assembly/items.ts'
@@ -61,7 +61,7 @@ export function joinableItems(state: State, parent: Item, kind: Draft['kind'] = 
       item.state !== 'withdrawn' &&
       item.state !== 'postponed' &&
       !hasParts(item) &&
-      nextTerms(state, item).kind === 'motion',
+      termsOf(item, state).kind === 'motion',
   )
   const items = kind === 'choice' ? chosenAmong(agenda, parent, open) : takenTogether(agenda, open)
   const gists = items.map((item) => gistOf(item, state))

@@ -57,14 +57,11 @@ suite('a break', { skip: noChromium }, async () => {
     const time = desk.getByLabel('If so, when?')
     await assertFits(desk, 'was-adjourned', time, button(desk, 'No, everybody stayed'), mainButton(desk, yes))
     await assertAccessible(desk, 'the question after six hours')
-    await press(button(desk, 'More'))
-    await press(button(desk, /Finish the meeting/))
-    await assertInSight(time)
     const anHourLater = new Date(Date.parse(`${await time.inputValue()}Z`) + 3_600_000)
     await time.fill('2999-01-01T00:00')
     await assertInSight(desk.getByText(/^Give a time between/))
     await time.fill(anHourLater.toISOString().slice(0, 16))
-    await goOn(desk, yes, 'Finish the meeting')
+    await goOn(desk, yes, 'Next: Motion 1')
     const stored = await sql`
       select (adjourned_at - roll_fixed_at)::text later from plenum.adjournment join plenum.assembly using (meeting_id)
       where meeting_id = ${meeting.id}`

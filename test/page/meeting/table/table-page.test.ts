@@ -442,11 +442,8 @@ suite('a committee round a table', { skip: noChromium }, async () => {
     const yes = button(page, 'Yes: take attendance anew')
     const why = page.getByText(/^Nothing happened for six hours after/)
     await assertFits(page, 'was-adjourned-table', why, yes, button(page, 'No, everybody stayed'))
-    const finish = page.locator('header').getByRole('button', { name: /^Finish/ })
-    assert.equal(await finish.count(), 0)
     await press(yes)
     await yes.waitFor({ state: 'detached' })
-    await finish.waitFor()
 
     await askAll(await club.join(id, ada), ...present('paper'), carry(2, 'Boat'), { type: 'finish' })
     await minutesOf(id)

@@ -150,7 +150,7 @@ export function phaseOf(state: State, given: Local): Phase {
   if (poll) return { type: 'voting', poll }
   if (state.result && isTieOpen(state)) return { type: 'result', result: state.result }
   if (state.sitting?.isAdjourned) return { type: isEnding ? 'end' : 'adjourned' }
-  if (state.silence && isChair(state))
+  if (state.silence && isChair(state) && !isEnding)
     return { type: 'silent', silence: state.silence, minutes: adjournedAfter }
   const [item, picked] = [itemNow(agenda), itemWith(agenda, local.picked)]
   if (picked && picked !== item) return { type: 'picked', item: picked }

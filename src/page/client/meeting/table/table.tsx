@@ -87,7 +87,7 @@ export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
             {t('toDesk')}
           </button>
           {isPending && <OpenButtons state={state} seating={seating} />}
-          {isOpen && !state.silence && (
+          {isOpen && (
             <button
               type="button"
               class={left.length === 0 ? 'main' : ''}

@@ -17,7 +17,7 @@ import { programme } from '../../../../test/support/programme.ts'
 import { PureMeeting } from '../../../../test/support/pure-meeting.ts'
 import { Random, seed } from '../../../../test/support/random.ts'
 import { like } from '../../../../test/support/rows.ts'
-import { againstPresent, isOvertaken, presentText } from './standing/clashes.ts'
+import { againstPresent, isOvertaken, presentText, withMoversSentences } from './standing/clashes.ts'
 
 const fee = (sum: number, month = 'May'): string => `The fee is ${sum}. It is due in ${month}.`
 const amend = (text: string) => ({ type: 'amend', item: 1, text, original: fee(100) })
@@ -131,7 +131,7 @@ function play(random: Random, seen: Set<string>): void {
         type: 'reword',
         item: one.id,
         original: present(),
-        text: againstPresent(present(), itemOf(one.id)),
+        text: withMoversSentences(present(), itemOf(one.id)),
       })
     confirm()
     if (random.chance(0.1)) meeting.reload()
@@ -140,9 +140,12 @@ function play(random: Random, seen: Set<string>): void {
       (figure, n) => carried.findLast(({ paragraph }) => paragraph === n)?.figure ?? figure,
     )
     assert.deepEqual(figuresIn(itemOf(1).text), expected)
-    // What any ballot would show changes its own figure, and nothing else.
+    // What any ballot would show changes its own figure, and nothing else. No changed sentence gets words by itself.
     for (const { id, paragraph, figure } of amendments.filter(isOpen))
-      assert.deepEqual(figuresIn(againstPresent(present(), itemOf(id))), expected.with(paragraph, figure))
+      assert.deepEqual(
+        figuresIn(againstPresent(present(), itemOf(id))),
+        isOvertaken(present(), itemOf(id)) ? expected : expected.with(paragraph, figure),
+      )
   }
 }
 
@@ -214,12 +217,12 @@ for (const end of ['.', '!', ';']) {
   )
 }
 
-test('a draft that is brought up to date mixes no date from two amendments', () => {
+test('a draft that is brought up to date neither mixes two dates nor undoes the carried one', () => {
   for (const carried of ['31. März', '1. März']) {
     const [original, present, text] = ['1. Januar', carried, '15. Januar'].map(
       (day) => `Er ist am ${day} fällig.`,
     )
-    assert.equal(againstPresent(present, { original, text }), text)
+    assert.equal(againstPresent(present, { original, text }), present)
   }
 })
 

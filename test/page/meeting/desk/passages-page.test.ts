@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, openPage, picture, servePages, visit } from '../../../support/browser.ts'
-import { atDesk, castAll, confirm, goOn } from '../../../support/desk-page.ts'
+import { askAll, atDesk, castAll, confirm, goOn, v1 } from '../../../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
 import { paragraphOf, programme } from '../../../support/programme.ts'
@@ -96,6 +96,24 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     const ballot = phone.locator('.vote .changes')
     assert.match(await ballot.innerText(), /^Paragraph 24 \(now 25\)\s+The federation never pays/)
     await assertInSight(ballot.locator('ins', { hasText: 'seldom' }))
+  })
+
+  test('a member whose sentence has changed under their draft words it anew', async (t) => {
+    const { phone, meeting } = await meetingWith(t)
+    await scrollAndPress(button(phone, 'Move an amendment'))
+    await scrollAndPress(button(phone, 'Amend paragraph 24'))
+    const field = phone.getByLabel('Edit the text')
+    await field.fill(paragraphOf(24, 2).replace('walks a year', 'walks a month'))
+    await askAll(await meeting.join(0, v1), { type: 'item', item: 1, text: text.replace('1024', '4500') })
+    await assertInSight(
+      phone.getByText('The motion has changed.'),
+      phone.locator('ins', { hasText: 'month' }),
+    )
+    const present = paragraphOf(24, 2).replace('1024', '4500')
+    assert.equal(await field.inputValue(), present)
+    await lookAt(phone, 'passages-outdated')
+    await field.fill(present.replace('walks a year', 'walks a week'))
+    assert.deepEqual(await phone.locator('.step-text ins').allTextContents(), ['month', 'week'])
   })
 
   test('the chair words only the paragraph that has changed, and the amendment keeps its other changes', async (t) => {

@@ -3,6 +3,7 @@
 import { diffArrays } from 'diff'
 import { amendedMotion, type TreeItem } from '../tree.ts'
 import { asAmended, type Edit } from './amended.ts'
+import { changedLinesIn } from './passages.ts'
 import { unconfirmedOf, workIn } from './work-in.ts'
 
 type Amendment = Readonly<{ text: string; original?: string | undefined }>
@@ -103,14 +104,14 @@ export function isOvertaken(present: string, amendment: Amendment): boolean {
 export const shownIn = (present: string, amendment: Amendment): string =>
   isOvertaken(present, amendment) ? (amendment.original ?? present) : present
 
-/** The present text as an amendment would leave it. Where both have changed a sentence, the mover's stands whole. */
+/** The present text as an amendment would leave it. A change to a sentence that has changed is left out, for a person to word. */
 export function againstPresent(present: string, amendment: Amendment): string {
   const { original = present, text } = amendment
   const merged = isOvertaken(present, amendment) ? null : asAmended(present, { original, text })
-  return merged ?? withMoversSentences(present, amendment)
+  return merged ?? withoutClashes(present, amendment)
 }
 
-/** The same, with as few of the mover's words as can be. It may mix two wordings, so it is only to compare with. */
+/** The present text with all changes of an amendment, in as few of the mover's words as can be. It may mix two wordings, so it is only to compare with. */
 export function leastAgainstPresent(present: string, { original = present, text }: Amendment): string {
   return (
     asAmended(present, { original, text }) ??
@@ -137,10 +138,17 @@ export function withMoversSentences(
 }
 
 /** The present text, with only those changes of an amendment that touch no changed sentence. */
-export function withoutClashes(present: string, { original = present, text }: Amendment): string {
+function withoutClashes(present: string, { original = present, text }: Amendment): string {
   const others = sentenceEdits(original, present)
   const own = sentenceEdits(original, text).filter(({ from, to }) =>
     others.every((other) => other.to < from || to < other.from),
   )
   return edited(original, [...others, ...own])
+}
+
+/** Where `againstPresent` has the paragraphs that a person has to word. If they are gone, that is the whole text. */
+export function placeToWord(present: string, amendment: Amendment): { from: number; to: number } {
+  const start = againstPresent(present, amendment)
+  const { from, to } = changedLinesIn(withMoversSentences(present, amendment), start)
+  return from < to ? { from, to } : { from: 0, to: start.length }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { againstPresent, areCompeting, isOvertaken } from './clashes.ts'
+import { againstPresent, areCompeting, isOvertaken, withMoversSentences } from './clashes.ts'
 import { packed, unpacked } from './packed.ts'
 import { changedLinesIn, passagesOf, passageText } from './passages.ts'
 
@@ -88,6 +88,7 @@ test('no abbreviation or date hides that two amendments change one sentence', ()
 
 test('an amendment against the present text has no words that have gone, and undoes nothing else', () => {
   const present = motion.replace('30,000', '45,000').replace('four', 'six')
-  assert.equal(againstPresent(present, edited('30,000', '35,000')), present.replace('45,000', '35,000'))
-  assert.equal(againstPresent(present, edited('30,000', '45,000')), present)
+  assert.equal(withMoversSentences(present, edited('30,000', '35,000')), present.replace('45,000', '35,000'))
+  assert.equal(withMoversSentences(present, edited('30,000', '45,000')), present)
+  assert.equal(againstPresent(present, edited('30,000', '35,000')), present)
 })

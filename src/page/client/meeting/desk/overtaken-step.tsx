@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
-import { againstPresent, areCompeting } from '../../../../meeting/parts/agenda/standing/clashes.ts'
-import { changedLinesIn } from '../../../../meeting/parts/agenda/standing/passages.ts'
+import { areCompeting, placeToWord } from '../../../../meeting/parts/agenda/standing/clashes.ts'
 import { carriedAmendments } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
@@ -9,14 +8,7 @@ import type { Change } from './buttons.tsx'
 import { Heading, Wording } from './heading.tsx'
 import type { Phase } from './phase.ts'
 
-type Overtaken = Extract<Phase, { type: 'overtaken' }>
-type OvertakenProps = Overtaken & { state: State; onChange: Change }
-
-/** The paragraphs that the chair has to word, or the whole text if they are gone. */
-function placeIn({ item, present, start }: Overtaken): { from: number; to: number } {
-  const { from, to } = changedLinesIn(againstPresent(present, item), start)
-  return from < to ? { from, to } : { from: 0, to: start.length }
-}
+type OvertakenProps = Extract<Phase, { type: 'overtaken' }> & { state: State; onChange: Change }
 
 /**
  * An amendment whose words have changed, for the chair to word against the present text, or to let fall.
@@ -25,7 +17,7 @@ function placeIn({ item, present, start }: Overtaken): { from: number; to: numbe
 export function OvertakenStep({ state, onChange, ...phase }: OvertakenProps): JSX.Element {
   const { item, motion, present, start, text } = phase
   const carried = carriedAmendments(state.agenda, motion).filter((one) => areCompeting(one, item))
-  const { from, to } = placeIn(phase)
+  const { from, to } = placeToWord(present, item)
   const [before, after] = [start.slice(0, from), start.slice(to)]
   const words = text.slice(before.length, text.length - after.length)
   return (

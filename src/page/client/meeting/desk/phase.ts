@@ -7,9 +7,9 @@ import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import {
+  againstPresent,
   isOvertaken,
   presentText,
-  withoutClashes,
 } from '../../../../meeting/parts/agenda/standing/clashes.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
 import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
@@ -114,7 +114,7 @@ function overtakenOf({ agenda }: State, item: Item, wording: string | undefined)
   if (!motion || motion.voted || item.voted) return null
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, item)) return null
-  const start = withoutClashes(present, item)
+  const start = againstPresent(present, item)
   return { type: 'overtaken', item, motion, present, start, text: wording ?? start }
 }
 

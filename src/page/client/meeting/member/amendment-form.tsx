@@ -1,5 +1,9 @@
 import type { JSX } from 'preact'
-import { againstPresent } from '../../../../meeting/parts/agenda/standing/clashes.ts'
+import {
+  againstPresent,
+  isOvertaken,
+  placeToWord,
+} from '../../../../meeting/parts/agenda/standing/clashes.ts'
 import { isNumbered } from '../../../../meeting/parts/agenda/standing/passages.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { maxWords } from '../../../../meeting/voting/words.ts'
@@ -12,13 +16,22 @@ import { t } from '../../proceedings/texts.ts'
 import { Field, type FormProps, Frame } from './form-frame.tsx'
 import { s } from './sheet-texts.ts'
 
-/** `text` is the whole text. Its first `head` and last `tail` characters are not in the field. */
-type Draft = { original: string; text: string; head?: number; tail?: number; reason?: string }
+type Words = { original: string; text: string }
+
+/**
+ * `text` is the whole text. Its first `head` and last `tail` characters are not in the field.
+ * `earlier` is what the member had written before a sentence of it was changed.
+ */
+type Draft = Words & { head?: number; tail?: number; reason?: string; earlier?: Words | undefined }
 
 /** Another amendment may have been carried since the draft was begun. */
 function draftNow(kept: Draft | null, start: string): Draft {
   if (!kept || kept.original === start) return kept ?? { original: start, text: start }
-  return { original: start, text: againstPresent(start, kept), reason: kept.reason ?? '' }
+  const { original, text, reason = '', earlier } = kept
+  const draft = { original: start, text: againstPresent(start, kept), reason, earlier }
+  if (!isOvertaken(start, kept)) return draft
+  const { from, to } = placeToWord(start, kept)
+  return { ...draft, head: from, tail: draft.text.length - to, earlier: { original, text } }
 }
 
 function pickedIn(text: string, paragraph: number): Draft {
@@ -50,7 +63,7 @@ export function AmendmentForm({ item, ...props }: FormProps & { item: Item }): J
     )
 
   const draft = draftNow(kept, start)
-  const { text, head = 0, tail = 0, reason = '' } = draft
+  const { text, head = 0, tail = 0, reason = '', earlier } = draft
   const [before, after] = [text.slice(0, head), text.slice(text.length - tail)]
   const isChanged = [original, start].every((known) => known.trim() !== text.trim())
   const background = reason.trim() !== '' && { background: reason }
@@ -61,6 +74,14 @@ export function AmendmentForm({ item, ...props }: FormProps & { item: Item }): J
       command={isChanged ? { type: 'amend', item: item.id, text, original, ...background } : null}
       onStored={() => keep(null)}
     >
+      {earlier && (
+        <>
+          <p role="status">{s('amend.earlier')}</p>
+          <p class="step-text" dir="auto">
+            <Changes before={earlier.original} after={earlier.text} />
+          </p>
+        </>
+      )}
       <Field
         label={s('amend.field')}
         value={text.slice(head, text.length - tail)}

@@ -40,6 +40,7 @@ test('time leaves nothing stale in silence', { skip: noChromium }, async (t) => 
     await page.locator('input[type=datetime-local]').fill('2092-03-01T18:00')
     assert.equal(await field(page, 'Title').inputValue(), 'AGM 2092')
     const offered = page.getByRole('group', { name: 'Minutes to approve' })
+    await offered.waitFor()
     assert.deepEqual(
       (await offered.locator('label').allInnerTexts()).map((text) => text.split(',')[0]),
       ['AGM 2091', 'AGM 2090'],

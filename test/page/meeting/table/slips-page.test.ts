@@ -25,8 +25,8 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
   const browser = await launchChromium()
   after(() => browser.close())
 
-  /** Opens a meeting, and begins these items in turn. */
-  async function sitDown(t, ...begun: number[]) {
+  /** Opens a meeting, and begins these items or gives these commands. A later socket with its key would race the page's. */
+  async function sitDown(t, ...steps: (number | object)[]) {
     const id = await club.schedule(ids.Ada, {
       group,
       table: { items: ['Roof', 'Election of a bosun'], quorum: 0 },
@@ -36,7 +36,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
       desk,
       ...members.map((user) => ({ type: 'checkin', user, way: 'paper' })),
       { type: 'open' },
-      ...begun.map((item) => ({ type: 'goto', item })),
+      ...steps.map((step) => (typeof step === 'number' ? { type: 'goto', item: step } : step)),
     )
     await desk.close()
     const page = await openPage(t, browser, club.plenum, path, { viewport: laptop })
@@ -45,7 +45,7 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
       await confirm(page, 'Finish')
       return await verifiedText(club, id)
     }
-    return { id, page, finish }
+    return { page, finish }
   }
 
   test('the answer on the majority outlasts a corrected count', async (t) => {
@@ -84,15 +84,11 @@ suite('a secretary’s slips', { skip: noChromium }, async () => {
   })
 
   test('sub-items that are taken together get the majority for the club rules', async (t) => {
-    const { id, page, finish } = await sitDown(t, 1)
-    const { desk } = await openAsClerk(club, id)
-    for (const [title, text] of [
+    const subItems = [
       ['Dogs', 'Rule 12 is struck.'],
       ['Cats', 'Rule 13 is struck.'],
-    ])
-      await give(desk, { type: 'item', parent: 1, kind: 'motion', title, text })
-    await desk.close()
-    await page.reload()
+    ].map(([title, text]) => ({ type: 'item', parent: 1, kind: 'motion', title, text }))
+    const { page, finish } = await sitDown(t, 1, ...subItems)
     await pressEach(page, 'Take sub-items together', 'Count hands')
     await lookAt(page, 'slips-joint-majority')
     await chooseMajority(page, 'club rules')

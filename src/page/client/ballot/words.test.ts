@@ -2,13 +2,22 @@ import { amendment, motion } from '../../../../test/support/page-state.ts'
 import { testRows } from '../../../../test/support/rows.ts'
 import { wordsBelow } from './words.ts'
 
+const asMoved = 'Pay 120 euros. Pay in May.'
+
 function shownAfter(current: string, text: string): string[] {
-  const agenda = [motion({ original: 'Pay 120 in May', text: current }), amendment(2, text)]
+  const agenda = [motion({ original: asMoved, text: current }), { ...amendment(2, text), original: asMoved }]
   const words = wordsBelow({ item: 2, question: 'Amend it?', answers: [], text }, agenda)
   return [words.original, words.text]
 }
 
-testRows('an amendment is shown in the amended motion, also if both change the same words', shownAfter, [
-  ['Pay 110 in May', 'Pay 120 in June', ['Pay 110 in May', 'Pay 110 in June']],
-  ['Pay 110 in May', 'Pay 100 in May', ['Pay 110 in May', 'Pay 100 in May']],
-])
+const amended = 'Pay 110 euros. Pay in May.'
+
+testRows(
+  'an amendment is shown in the amended motion, or as it was moved if its sentence has changed',
+  shownAfter,
+  [
+    [amended, 'Pay 120 euros. Pay in June.', [amended, 'Pay 110 euros. Pay in June.']],
+    [amended, 'Pay 120 pounds. Pay in May.', [asMoved, 'Pay 120 pounds. Pay in May.']],
+    [amended, 'Pay 100 euros. Pay in May.', [asMoved, 'Pay 100 euros. Pay in May.']],
+  ],
+)

@@ -1,8 +1,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- the pages' project would not find these types
 /// <reference path="./saxen.d.ts" />
 import { decode, Parser } from 'saxen'
-import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
-import { kib, mib } from '../edge/files/text-file.ts'
+import { encodingOf, kib, mib } from '../edge/files/text-file.ts'
 import { WorkbookError } from './types.ts'
 import type { Parts } from './archive.ts'
 
@@ -40,7 +39,7 @@ export function readXml(parts: Parts, path: string, { open, close, text }: Liste
   const chunks = parts.get(path)
   if (!chunks?.[0]) throw new WorkbookError('brokenWorkbook')
   parts.delete(path)
-  const decoder = new TextDecoder(getBOMEncoding(chunks[0]) ?? 'utf-8')
+  const decoder = new TextDecoder(encodingOf(chunks[0]))
   let [depth, bytesSinceTag] = [0, 0]
   const parser = new Parser()
     .on('openTag', (name, attributes) => {

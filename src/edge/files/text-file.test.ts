@@ -35,10 +35,10 @@ test('a named encoding is used, unless the file has a byte order mark', () => {
   assert.equal(read(latin('Ji\xf8\xed \x8a \x80'), 'windows-1250'), 'Jiří Š €')
   assert.equal(read(latin('Ji\xf8\xed \x8a \x80'), 'Windows-1252'), 'Jiøí Š €')
   assert.equal(read(Buffer.from('\ufeffJiří'), 'windows-1252'), 'Jiří')
-  assert.deepEqual(['latin2', 'utf-16le', 'windows', 'shift_jis', ''].filter(isEncoding), [
-    'latin2',
-    'utf-16le',
-  ])
+  assert.deepEqual(
+    ['latin2', 'utf-16le', 'windows', 'shift_jis', 'gb2312', 'korean', ''].filter(isEncoding),
+    ['latin2', 'utf-16le'],
+  )
 })
 
 test('what is no plain text, or too large, is refused by what it is', () => {

@@ -1,6 +1,4 @@
 // Turns the bytes of a file into text, and guesses no encoding. It has no I/O, and runs in browsers too.
-// Pages get the browser's decoder (`browser` in package.json).
-import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
 
 /** What is wrong with a file, for pages that say it in their own language. */
 export type FileFault = 'unreadable' | 'large' | 'deep' | 'document' | 'encoding' | 'json'
@@ -35,6 +33,16 @@ export function lineAt(text: string, offset: number): number {
 
 const startsWith = (bytes: Uint8Array, start: string): boolean =>
   Array.from(start).every((one, at) => bytes[at] === one.charCodeAt(0))
+
+const byteOrderMarks = [
+  ['\xef\xbb\xbf', 'utf-8'],
+  ['\xff\xfe', 'utf-16le'],
+  ['\xfe\xff', 'utf-16be'],
+] as const
+
+/** The encoding that the byte order mark names, or else `unmarked`. */
+export const encodingOf = (bytes: Uint8Array, unmarked = 'utf-8'): string =>
+  byteOrderMarks.find(([mark]) => startsWith(bytes, mark))?.[1] ?? unmarked
 
 /** The first bytes of what people give in place of plain text. */
 const documents = [
@@ -71,10 +79,13 @@ export function isMisread(text: string): boolean {
   return beyondAscii.test(text) && !beyondAscii.test(text.replace(misreadLetter, ''))
 }
 
+/** The runtimes decode these differently. */
+const eastAsian = ['big5', 'euc-jp', 'euc-kr', 'gb18030', 'gbk', 'iso-2022-jp', 'shift_jis']
+
 /** Whether a person can name this encoding: a label of the Encoding Standard, but none of those for East Asia. */
 export function isEncoding(label: string): boolean {
   try {
-    return new TextDecoder(label).decode(new Uint8Array()) === ''
+    return !eastAsian.includes(new TextDecoder(label).encoding)
   } catch {
     return false
   }
@@ -87,7 +98,8 @@ export const encodingAdvice =
 const withPlainEnds = (text: string): string => text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
 
 /** Like `decodeText`, but refuses nothing, so that a comment may have any bytes. Values need `findUndecoded`. */
-export const decodeLeniently = (bytes: Uint8Array): string => withPlainEnds(legacyHookDecode(bytes))
+export const decodeLeniently = (bytes: Uint8Array): string =>
+  withPlainEnds(new TextDecoder(encodingOf(bytes)).decode(bytes))
 
 /** What to say if `decodeLeniently` has lost letters of a value; else null. */
 export const findUndecoded = (value: string, line: number): string | null =>
@@ -105,15 +117,15 @@ export type TextOptions = Readonly<{ maxBytes: number; encoding?: string | undef
  *
  * @throws FileError
  */
-export function decodeText(bytes: Uint8Array, { maxBytes, encoding = 'utf-8' }: TextOptions): string {
+export function decodeText(bytes: Uint8Array, { maxBytes, encoding }: TextOptions): string {
   checkSize(bytes.length, maxBytes)
   refuseDocument(bytes)
-  const label = getBOMEncoding(bytes) ?? encoding
+  const label = encodingOf(bytes, encoding)
   let text: string
   try {
     text = new TextDecoder(label, { fatal: true }).decode(bytes)
   } catch {
-    throw faultIn(withPlainEnds(legacyHookDecode(bytes, label)), label)
+    throw faultIn(withPlainEnds(new TextDecoder(label).decode(bytes)), label)
   }
   refuseBinary(text)
   return withPlainEnds(text)
@@ -131,7 +143,7 @@ function faultIn(damaged: string, label: string): FileError {
  */
 export function decodeSecret(bytes: Uint8Array): string {
   try {
-    return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes)
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
   } catch {
     return new TextDecoder().decode(bytes)
   }

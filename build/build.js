@@ -1,7 +1,7 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { tsImport } from 'tsx/esm/api'
 import { buildConstants, htmlOf } from './constants.js'
+import { licencesOfBundle } from './licences.ts'
 import { buildProgram, withComment } from './program.js'
 import { checkPatches } from './check-patches.js'
 
@@ -12,7 +12,6 @@ checkPatches()
 const { constants, pages, parts, pageHash, standalone, metafiles } = await buildConstants()
 const { script, sourceMap, metafile } = await buildProgram({ constants })
 const inside = inOneFile([metafile, ...metafiles])
-const { licencesOfBundle } = await tsImport('./licences.ts', import.meta.url)
 
 await mkdir(dirname(bundle), { recursive: true })
 await writeFile(bundle, withComment(script, await licencesOfBundle(inside, 'plenum.js')))

@@ -1,4 +1,4 @@
-// What the type checker takes for `postgres` (see tsconfig.source.json). A job passes its `sql` to functions all over the source, so
+// What the type checker takes for `postgres` (see tsconfig.json). A job passes its `sql` to functions all over the source, so
 // these types have only what a thread's `sql` can do. Code that needs more says so with `asDriver()`.
 
 import postgres from '../node_modules/postgres/types/index.js'

@@ -136,7 +136,7 @@ const describeRoute = (route: Route<never>, answer: Field[] = []): DescribedRout
 export function describeRoutes(): Record<'organiser' | 'meeting' | 'program' | 'page', DescribedRoute[]> {
   const api = new API({ cwd: fileOf('') })
   try {
-    const [project] = api.createSnapshot({ openProjects: [fileOf('tsconfig.source.json')] }).getProjects()
+    const [project] = api.createSnapshot({ openProjects: [fileOf('tsconfig.json')] }).getProjects()
     if (!project) throw new Error('TypeScript could not open the project')
     return {
       organiser: describeTable(project, organiserTable, 'src/association/api/table.ts', 'OrganiserApi'),

@@ -29,13 +29,13 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Check that the tag names the version
         run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
       - name: Build the files
         run: |
           npm ci --no-audit --no-fund
-          node --import tsx release/notes.ts "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes"
+          node release/notes.ts "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes"
           npm run --silent release -- "$RUNNER_TEMP/files" | tee --append "$RUNNER_TEMP/notes"
       - name: Build the images
         run: |

@@ -322,7 +322,7 @@ suite('the demo', { skip }, () => {
   })
 
   test('the demo reports an unknown argument, and starts nothing', async () => {
-    const demo = spawn(process.execPath, ['--import', 'tsx', demoScript, '--wlan'])
+    const demo = spawn(process.execPath, [demoScript, '--wlan'])
     let said = ''
     demo.stderr.on('data', (part: Buffer) => (said += part.toString()))
     const [code] = (await once(demo, 'close')) as [number]

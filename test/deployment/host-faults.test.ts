@@ -68,7 +68,7 @@ test(
     process.setuid(65534)
     process.stdout.write(String(await freePort()))`
     const env = { ...process.env, TMPDIR: await scratch(t) }
-    const port = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
+    const port = execFileSync(process.execPath, ['--input-type=module', '-e', script], {
       env,
     })
     assert.match(String(port), /^\d+$/)

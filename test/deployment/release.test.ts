@@ -52,7 +52,7 @@ const twice = currentRuntime() === 'deno' ? 'a release is the same for both runt
 
 /** Builds a release as another account on another machine would: with a different umask and time zone. */
 async function release(folder: string, env: Record<string, string> = {}, umask = '022'): Promise<string> {
-  const command = `umask ${umask}; exec "$0" --import tsx release/release.ts "$1"`
+  const command = `umask ${umask}; exec "$0" release/release.ts "$1"`
   const { stdout } = await run('sh', ['-c', command, process.execPath, folder], {
     cwd: root,
     env: { ...process.env, ...env },
@@ -138,7 +138,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
 
   test("the notes have this version's steps and changes, with links that work outside the repository", async () => {
     const files = 'https://forge.example/blob/v1'
-    const { stdout } = await run(process.execPath, ['--import', 'tsx', 'release/notes.ts', files], {
+    const { stdout } = await run(process.execPath, ['release/notes.ts', files], {
       cwd: root,
     })
     assert.deepEqual(stdout.match(/(?<=^## \[)[^\]]+/gm), [version])

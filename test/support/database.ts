@@ -108,7 +108,7 @@ export async function createDatabaseAs(
   options: string,
   clusterUrl = process.env['PLENUM_TEST_PG'],
 ): Promise<Database> {
-  if (!clusterUrl) throw new Error('PLENUM_TEST_PG is not set: run tests by node test/run.js [name]')
+  if (!clusterUrl) throw new Error('PLENUM_TEST_PG is not set: run tests by node test/run.ts [name]')
   const name = `test_${randomBytes(8).toString('hex')}`
   await administer(clusterUrl, `create database ${name} ${options}`)
   const url = urlOf(clusterUrl, name)

@@ -26,7 +26,7 @@ export async function newDemoFolder(): Promise<string> {
 
 /** Runs `npm start` without its build. */
 export async function startDemo(folder: string, ...flags: string[]): Promise<Demo> {
-  const demo = spawn(process.execPath, ['--import', 'tsx', demoScript, '--folder', folder, ...flags])
+  const demo = spawn(process.execPath, [demoScript, '--folder', folder, ...flags])
   const ended = once(demo, 'close')
   const stop = async (): Promise<void> => {
     demo.kill('SIGTERM')

@@ -1,4 +1,4 @@
-/** Whether tests run in their long form: `node test/run.js --long`. */
+/** Whether tests run in their long form: `node test/run.ts --long`. */
 export const isLong = process.env['PLENUM_LONG'] === '1'
 
 /** Whether this is a plain `npm test`. Its few random cases need not reach every situation. */

@@ -22,7 +22,7 @@ import { describeMailServer } from '../mail/mail-server.ts'
 /** The organiser's page, and its API. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
   const transaction = <T>(work: (tx: TransactionSql) => Promise<T>): Promise<T> =>
-    edge.retrier()(() => edge.sql.begin(work) as Promise<T>)
+    edge.retrier()(() => edge.sql.begin(work))
   const deps: ApiDeps = { ...edge, config, transaction }
 
   const served: MiddlewareHandler = async (c, next) => {

@@ -15,9 +15,7 @@ const db = await createDatabase()
 const { port1, port2 } = new MessageChannel()
 const channel = new Channel<ThreadOffer>(port1, lenderOffer)
 const server = new Channel<ServerOffer>(port2, borrowerOffer)
-// On Node 20 an open port would keep the last hook from running.
-port1.unref()
-port2.unref()
+after(() => port1.close())
 after(() => db.drop())
 
 const borrowing = <Result>(work: (sql: Sql) => Promise<Result>): Promise<Result> =>
@@ -62,7 +60,7 @@ test('the statements that a transaction returns in an array are run, as by the d
       sql.begin((tx) => [store(tx, 0), store(tx, 0)]),
       isRefused,
     )
-    await sql.begin((tx) => tx.savepoint((inner) => [store(inner, 1)]))
+    await sql.begin(async (tx): Promise<unknown> => await tx.savepoint((inner) => [store(inner, 1)]))
     assert.equal(await store(sql, 1).catch(({ code }) => code), '23505')
     return await sql.begin((tx) => [store(tx, 2), store(tx, 3)])
   })

@@ -21,7 +21,7 @@ export async function transactInTurn<Result>(
   meeting: number,
   work: (tx: TransactionSql) => Promise<Result>,
 ): Promise<Result> {
-  const attempt = (): Promise<Result> => connections(() => sql.begin(work) as Promise<Result>)
+  const attempt = (): Promise<Result> => connections(() => sql.begin(work))
   const queue = queues.get(meeting) ?? { limit: pLimit(atOnce), size: 0 }
   queues.set(meeting, queue)
   queue.size++

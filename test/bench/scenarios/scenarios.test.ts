@@ -11,7 +11,7 @@ const names = [...usualScenarios(), ...onlyNamed].map(({ name }) => name)
 const lanes = 2
 
 function startBench(chosen) {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'bench/run.ts', '--tiny', ...chosen])
+  const child = spawn(process.execPath, ['bench/run.ts', '--tiny', ...chosen])
   tether(child, 'KILL')
   const bench = { output: '', ended: once(child, 'close'), hasEnded: false }
   for (const stream of [child.stdout, child.stderr])

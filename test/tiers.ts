@@ -73,7 +73,6 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/page/meeting/journeys/assembly-evening.test.ts': 'second',
   'test/page/organise/journeys/long-vote-ways-secret.test.ts': 'second',
   'test/page/organise/journeys/long-vote-ways.test.ts': 'second',
-  'test/page/served/compat.test.ts': 'second',
   'test/releases/extracts.test.ts': 'second',
   'test/releases/stages.test.ts': 'second',
 }

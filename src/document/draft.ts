@@ -1,7 +1,7 @@
 /** What a document accepts (docs/clients/document.md, Appending; Keys): decisions only, nothing is stored or sent here. */
 import type { Append, Key, SetKey } from './protocol.ts'
 import { rowCosts } from './quota.ts'
-import { addTo, type Fact, keyId, sizeOf, type View } from './view.ts'
+import { type Fact, keyId, sizeOf, type View } from './view.ts'
 
 /** What a connection may do with its document. */
 export type Permissions = Readonly<{ read: boolean; write: boolean; admin: boolean }>
@@ -87,7 +87,7 @@ export class Draft {
     this.#keys += isOneMore
     this.#keyBytes = bytes
     const key = { name, value, version: newVersion }
-    if (!stored) addTo(this.#setBy, by, id)
+    if (!stored) this.#setBy.getOrInsertComputed(by, () => new Set()).add(id)
     this.#changed.set(id, { ...key, owner: stored ? null : by })
     const answered = oldVersion === newVersion ? null : request
     this.facts.push({ type: 'keySet', by, request: answered, key, stored })

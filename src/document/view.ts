@@ -103,7 +103,7 @@ function change(view: View, id: string, key: HeldKey | null): void {
   if (!key) return void keys.delete(id)
   view.keyBytes += sizeOf(key)
   keys.set(id, key)
-  if (key.owner !== null) addTo(owned, key.owner, id)
+  if (key.owner !== null) owned.getOrInsertComputed(key.owner, () => new Set()).add(id)
 }
 
 /** Builds a key whose name and value are slices of its wire encoding. */
@@ -128,12 +128,6 @@ export const sizeOf = ({ name, value }: Pick<Key, 'name' | 'value'>): number => 
 export const keyId = (name: Buffer): string => name.toString('latin1')
 
 /** Adds a key to those of a subscriber. */
-export function addTo(index: Map<number, Set<string>>, owner: number, id: string): void {
-  const ids = index.get(owner)
-  if (ids) ids.add(id)
-  else index.set(owner, new Set([id]))
-}
-
 function removeFrom(index: Map<number, Set<string>>, owner: number, id: string): void {
   const ids = index.get(owner)
   ids?.delete(id)

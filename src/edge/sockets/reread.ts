@@ -9,8 +9,8 @@ export function wantsWebSocket({ headers }: Pick<IncomingMessage, 'headers'>): b
 
 /**
  * Returns a function that makes `server` parse an upgrade request again as a plain one (RFC 9110, 7.8), with
- * its body and whatever follows. Once a server has an 'upgrade' listener, runtimes without
- * `shouldUpgradeCallback` send it every upgrade, not only websockets.
+ * its body and whatever follows. The runtime would drop what is pipelined behind an upgrade that
+ * `shouldUpgradeCallback` declines.
  */
 export function plainReader(
   server: Server,

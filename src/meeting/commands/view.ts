@@ -239,7 +239,6 @@ type FactOf<Type extends Fact['type']> = Extract<Fact, { type: Type }>
 function join(meeting: Meeting, people: FactOf<'joined'>['people']): void {
   for (const { subscriber, previous: _, arrival: __, entry, ...attendee } of people) {
     const presence = { type: 'here', subscriber } as const
-    // A literal that begins with a spread would give each attendee a hidden class of their own, on Node 20.
     meeting.attendees.set(attendee.id, {
       presence,
       ...attendee,

@@ -69,8 +69,7 @@ export class StreamReader {
     const channel = await connection.createChannel()
     await channel.prefetch(maxChunk)
     const offsets = { first: Infinity, last: 0 }
-    let came = (): void => undefined
-    const begun = new Promise<void>((resolve) => (came = resolve))
+    const { promise: begun, resolve: came } = Promise.withResolvers<void>()
     const onMessage = (message: ConsumeMessage | null): void => {
       if (!message) return this.#renewed(handlers)
       offsets.last = offsetOf(message)

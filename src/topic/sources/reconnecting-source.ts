@@ -164,8 +164,7 @@ export class ReconnectingSource implements Source {
   ): Promise<{ reason: string; stoodMs: number | null }> {
     const over = new AbortController()
     const { signal } = over
-    let end: (reason: string) => void = () => undefined
-    const ended = new Promise<string>((resolve) => (end = resolve))
+    const { promise: ended, resolve: end } = Promise.withResolvers<string>()
     const dialled = this.#dial(endpoint, {
       message: (message) => {
         if (!signal.aborted) this.#receive(message, handlers)

@@ -34,11 +34,8 @@ export const isOutsider = ({ reader }: ActWording): boolean => maxNames[reader] 
 
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-export function groupedBy(acts: readonly Act[], keyOf: (act: Act) => string): Acts[] {
-  const groups = new Map<string, [Act, ...Act[]]>()
-  for (const act of acts) if (!groups.get(keyOf(act))?.push(act)) groups.set(keyOf(act), [act])
-  return [...groups.values()]
-}
+export const groupedBy = (acts: readonly Act[], keyOf: (act: Act) => string): Acts[] =>
+  [...Map.groupBy(acts, keyOf).values()] as [Act, ...Act[]][]
 
 const oneEach = (acts: readonly Act[]): Act[] => [
   ...new Map(acts.map((act) => [act.member ?? act, act])).values(),

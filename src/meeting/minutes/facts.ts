@@ -333,6 +333,7 @@ export const formats = [
   'plenum-minutes-7',
   'plenum-minutes-8',
   'plenum-minutes-9',
+  'plenum-minutes-10',
 ] as const
 
 /**

@@ -2,7 +2,11 @@ import { testRows } from '../../../test/support/rows.ts'
 import { fileFormat } from './format.ts'
 
 const formatWith = (sealed, ...notes) =>
-  Number(fileFormat({ format: `plenum-minutes-${sealed}` }, notes).at(-1))
+  Number(
+    fileFormat({ format: `plenum-minutes-${sealed}` }, notes)
+      .split('-')
+      .at(-1),
+  )
 const passing = (more) => ({ kind: 'supplement', incident: { type: 'passedOver', ...more } })
 
 testRows('a note raises the format of a file only if that of its facts cannot hold it', formatWith, [
@@ -14,4 +18,5 @@ testRows('a note raises the format of a file only if that of its facts cannot ho
   [6, { kind: 'writeup' }, 6],
   [6, { kind: 'correction', poll: 1 }, 7],
   [6, { kind: 'writeup', restated: [{ field: 'wording' }] }, 8],
+  [10, { kind: 'writeup', restated: [{ field: 'wording' }] }, 10],
 ])

@@ -21,6 +21,7 @@ export function fileFormat(
   { format, long }: Pick<MinutesFacts, 'format'> & { long?: { incidents: readonly Happening[] } },
   notes: readonly Pick<Note, 'kind' | 'incident' | 'restated' | 'poll'>[],
 ): MinutesFacts['format'] {
+  if (format === 'plenum-minutes-10') return format
   // Older verifiers would miss the postal totals, and call the result wrong.
   if (long && encryptedEnvelopes(long) > 0) return 'plenum-minutes-9'
   // Older verifiers would call these notes damaged.

@@ -38,7 +38,7 @@ test('the third to sixth formats are checked, and a later one is refused as newe
   const as = (format) => signedAgain(minutes, (file) => (file.format = file.facts.format = format))
   for (const format of ['plenum-minutes-3', 'plenum-minutes-4', 'plenum-minutes-5', 'plenum-minutes-6'])
     for (const text of (await verifyBoth(as(format))).texts) assert.match(text, /"Raise the fee\?"/)
-  const later = await verifyBoth(as('plenum-minutes-10'))
+  const later = await verifyBoth(as('plenum-minutes-11'))
   assert.equal(later.status, 2)
   for (const text of later.texts) assert.match(text, /newer format/)
 })

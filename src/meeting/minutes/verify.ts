@@ -30,7 +30,7 @@ const noteFields = { name: v.string(), text: v.string(), added: v.string(), key:
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({
-    // Only a whole file has a later format than the sixth.
+    // Only a whole file has one of these.
     format: v.pipe(format, v.notValues(['plenum-minutes-7', 'plenum-minutes-8', 'plenum-minutes-9'])),
     meeting: v.looseObject({ id }),
     version: v.pipe(id, v.minValue(1)),

@@ -41,6 +41,7 @@ export const fileTiers: Readonly<Record<string, Tier>> = {
   'test/nodes/meeting.test.ts': 'first',
   'test/nodes/paused-follower.test.ts': 'first',
   'test/nodes/sequences.test.ts': 'first',
+  'test/server/deleted-secrets.test.ts': 'first',
   'test/server/secret-backups.test.ts': 'first',
 
   // The models that cost most.

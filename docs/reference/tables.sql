@@ -53,6 +53,14 @@ CREATE TABLE plenum.offsite (
   CHECK (one)
 );
 
+CREATE TABLE plenum.owed_rewrite (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  table_name text NOT NULL,
+  owed_at timestamp with time zone NOT NULL DEFAULT now(),
+  old_file oid,
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE plenum.restore (
   lost_since timestamp with time zone NOT NULL,
   is_copy boolean NOT NULL,
@@ -68,6 +76,15 @@ CREATE TABLE plenum.room (
   PRIMARY KEY (name)
 );
 CREATE INDEX room_node ON plenum.room (node);
+
+CREATE TABLE plenum.secret_backup (
+  name text NOT NULL,
+  place text NOT NULL,
+  location text NOT NULL,
+  made timestamp with time zone NOT NULL,
+  PRIMARY KEY (name),
+  CHECK (place = ANY (ARRAY['local'::text, 'offsite'::text]))
+);
 
 --
 -- The meeting door (src/meeting).

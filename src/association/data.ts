@@ -56,9 +56,9 @@ export type UpkeepData = Readonly<{
   disk: 'fine' | 'low' | 'full'
   isKeyLost: boolean
   /** The backups that the server makes by itself. */
-  backups: 'off' | 'on' | 'waiting' | 'failing'
+  backups: 'off' | 'on' | 'failing'
   lastBackup: string | null
-  /** The place with a backup that holds a finished vote's secrets, and cannot be deleted. */
+  /** The place with a backup that holds a finished vote's secrets, and should be gone by now. */
   undeletable: 'local' | 'offsite' | null
   /** The encrypted backups on another machine; null if no place is set. */
   offsite: Readonly<{ last: string | null; isFailing: boolean }> | null

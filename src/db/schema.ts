@@ -193,6 +193,23 @@ export const ownMigrations: Migrations = {
     end loop;
   end $$;
   select plenum.let_site_read(schema_name) from plenum.site_rights() where not may_read`,
+  187: `
+  -- The tables whose files still hold deleted secrets.
+  create table plenum.owed_rewrite (
+    id bigint generated always as identity primary key,
+    table_name text not null,
+    owed_at timestamptz not null default now(),
+    -- The table's file when the last snapshot that could see them had ended.
+    old_file oid
+  );
+  -- The automatic backups that may hold a vote's secrets, until they are known to be gone.
+  create table plenum.secret_backup (
+    name text primary key,
+    place text not null check (place in ('local', 'offsite')),
+    -- The folder, or the address.
+    location text not null,
+    made timestamptz not null
+  )`,
 }
 
 /**

@@ -3,7 +3,7 @@ import type { FrameLimit } from '../edge/sockets/websocket.ts'
 import type { Context, Hono } from 'hono'
 import type { ISql, Sql, TransactionSql } from 'postgres'
 import type { Flag, FlagTable } from '../config/flag.ts'
-import type { Withheld } from '../db/backup/backup.ts'
+import type { Fleeting, Withheld } from '../db/backup/backup.ts'
 import type { OutsideTables } from '../db/backup/catalog.ts'
 import type { DatabaseOptions } from '../db/conninfo.ts'
 import type { Bulkhead } from '../db/contention.ts'
@@ -39,6 +39,10 @@ export type DoorSchema<Config = unknown> = Readonly<{
   withheld?: Withheld
   /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
   secretsAtHand?(sql: ISql): Promise<string | null>
+  /** Where those secrets are. */
+  fleeting?: Fleeting
+  /** Called in every restore, to end what cannot go on without them. */
+  mendRestored?(tx: TransactionSql): Promise<void>
   /** The automatic backups of these times are deleted once a later one is safe. */
   secretPeriods?(sql: ISql): Promise<SecretPeriod[]>
   /** A text that changes when something is finished that deserves a backup. */
@@ -169,10 +173,10 @@ export type Standing = Readonly<{
   disk: 'fine' | 'low' | 'full'
   /** Whether a new signing key has replaced a lost one, and nobody has accepted that yet. */
   isKeyLost: boolean
-  /** The backups that make themselves. They wait during a secret vote. */
-  backups: 'off' | 'on' | 'waiting' | 'failing'
+  /** The backups that make themselves. */
+  backups: 'off' | 'on' | 'failing'
   lastBackup: string | null
-  /** The place with a backup that holds a finished vote's secrets, and cannot be deleted. */
+  /** The place with a backup that holds a finished vote's secrets, and should be gone by now. */
   undeletable: 'local' | 'offsite' | null
   /** The encrypted backups on another machine; null if no place is set. */
   offsite: Readonly<{ last: string | null; isFailing: boolean }> | null
@@ -185,6 +189,8 @@ export type Upkeep = Readonly<{
   /** Whether the database is read-only, or has just failed to write for another cause than a full disk. */
   takesNoWrites(): boolean
   acceptKey(): Promise<void>
+  /** Takes an administrator's word that the backups of `undeletable` are gone from this place. */
+  confirmDeleted(tx: ISql, place: 'local' | 'offsite'): Promise<void>
   /** Why off-site backups cannot be relied on; null if they can, or no place is set. */
   offsiteTrouble(): string | null
   /** Makes a restored copy the real server. */

@@ -69,6 +69,7 @@ import { commentTable, correctionTables, longTables, toldTerms } from './long/sc
 import { advanceFates, advanceTables, inheritedLapses } from './long/advance/schema.ts'
 import { hallTables, hallTotalsColumn, undoneCheckIns } from './parts/hall/schema.ts'
 import { resultColumns } from './long/result/schema.ts'
+import { withoutSecretsInFiles } from './long/secret-files-schema.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
 // from deleting a meeting.
@@ -407,6 +408,7 @@ const migrations: Migrations = {
   )`,
   // Only 0.9.0 uses it, whose nodes serve on while an upgrade replaces them. The next release can drop it.
   179: 'alter table plenum.poll add awaits_sleepers boolean not null default true',
+  188: withoutSecretsInFiles,
 }
 
 const site: ForeignTables = {
@@ -493,6 +495,11 @@ export const meetingSchema: DoorSchema = {
     'plenum.written_vote': { choice: withheldChoice },
     'plenum.secret_period': { are_answers_lost: losesAnswers },
   },
+  fleeting: {
+    tables: ['plenum.urn'],
+    columns: { 'plenum.ballot_key': { private_key: 'null', stamp_private: 'null' } },
+  },
+  mendRestored: async (tx) => await (await import('./long/restored.ts')).abortKeylessBallots(tx),
   secretPeriods: async (sql) => await (await import('./long/secret-period.ts')).readSecretPeriods(sql),
   async secretsAtHand(sql) {
     const [table] = await sql`select where to_regclass('plenum.ballot_key') is not null`

@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { connectingActs } from '../activity/changes.ts'
 import { lockRoll } from './keys/roll-lock.ts'
+import { oweRewrite } from '../db/rewrite.ts'
 
 /**
  * Dates the sign-ins of a secret vote's voters back to its opening, as they have the order of the ballots. The rows are written
@@ -51,4 +52,5 @@ export async function blurSignIns(tx: ISql, meeting: number): Promise<void> {
         and meeting_id not in (select id from membership_meeting where state = 1 except select meeting_id from plenum.long_vote)
       returning *)
     insert into membership_membermeetingkey select * from fetched order by id`
+  await oweRewrite(tx, 'plenum.identity', 'plenum.sign_in', 'plenum.activity', 'membership_membermeetingkey')
 }

@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { oweRewrite } from '../db/rewrite.ts'
 
 /**
  * Records the first use of a link, which is given by its key or its member. Call it wherever a link's holder acts, but
@@ -25,6 +26,7 @@ export async function blurUses(tx: ISql, meeting: number, opening: string): Prom
   await tx`
     with used as (delete from plenum.invitation where meeting_id = ${meeting} and used_at is not null returning *)
     insert into plenum.invitation select * from used order by key_id`
+  await oweRewrite(tx, 'plenum.invitation')
 }
 
 /** Part of a migration: the online votes that are stored count as uses of the links with which they were cast. */

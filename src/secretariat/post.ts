@@ -4,6 +4,7 @@ import type { Incident } from '../meeting/incidents/kinds.ts'
 import { addedSince } from './keys/latecomers.ts'
 import type { Memo } from './memos.ts'
 import { type EventType, storeEvent } from './webhook-events.ts'
+import { oweRewrite } from '../db/rewrite.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 
@@ -210,4 +211,5 @@ export async function forgetReceipts(tx: ISql, meeting: number): Promise<void> {
     delete from plenum.post p where meeting_id = ${meeting} and kind = 'receipt' and (due_at is null or exists (
       select from plenum.post where meeting_id = p.meeting_id and member_id = p.member_id and kind = p.kind and id > p.id))`
   await tx`update plenum.post set occurrence = null where meeting_id = ${meeting} and kind = 'receipt'`
+  await oweRewrite(tx, 'plenum.post')
 }

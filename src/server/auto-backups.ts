@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
-import { chown, mkdir, rm, stat } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { chown, mkdir, readdir, rm, stat } from 'node:fs/promises'
+import { basename, dirname } from 'node:path'
 import process from 'node:process'
 import pLimit from 'p-limit'
 import type { ISql, Sql } from 'postgres'
@@ -21,13 +21,14 @@ import { isBehind } from './upgrade.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { unlessDied } from './backup-attempts.ts'
 import { hasEndedSince, holdingSecrets, lastBeforeSecrets, replacedBy } from './secret-backups.ts'
+import { rememberBackups } from './kept-backups.ts'
 
 /** How long a backup may take, and how long while people wait for a restart. */
 export const maxBackupMs = 600_000
 const maxHurriedMs = 7000
 
-/** How many looks pass before a backup that was put off, or failed, is tried again. */
-const pauses = { on: 0, waiting: 3, failing: 12 } as const
+/** How many looks pass before a backup that has failed is tried again. */
+const pauses = { on: 0, failing: 12 } as const
 
 export type BackupsDeps = Readonly<{
   version: string
@@ -38,8 +39,8 @@ export type BackupsDeps = Readonly<{
   takeTime: (ms: number) => void
 }>
 
-/** A backup that was read back. It is not complete if the database has tables that Plenum did not make. */
-export type Made = Readonly<{ path: string; made: Date; isComplete: boolean }>
+/** A backup that was read back. It is not complete if the database has tables that Plenum did not make, or a meeting's ballot. */
+export type Made = Readonly<{ path: string; made: Date; isClean: boolean; isComplete: boolean }>
 
 /** The backups that Plenum makes by itself. A failure is logged, and stops nothing else. */
 export class AutoBackups {
@@ -104,6 +105,18 @@ export class AutoBackups {
     if (!isDue || (await this.#make(hasEnded ? 'meeting' : 'daily'))) this.#finished = finished
     this.#pause = isDue ? pauses[this.#state] : 0
     await this.#forget(this.#replaced(own))
+  }
+
+  /** Records which backups the folder has. One that cannot be read, as on a disk that is not mounted, may still have all. */
+  async remember(sql: ISql): Promise<void> {
+    const { backups: location } = this.#config
+    if (location === null) return
+    const isReadable = await readdir(location).then(
+      () => true,
+      () => false,
+    )
+    const present = (await this.#own(sql)).map((one) => ({ ...one, name: basename(one.path) }))
+    await rememberBackups(sql, { place: 'local', location }, present, isReadable)
   }
 
   /** A file with a later name proves nothing, as a clock may have been wrong. So only a backup of this process replaces others. */
@@ -207,10 +220,7 @@ export class AutoBackups {
       return await this.#write(sql, folder, occasion)
     } catch (error) {
       if (ended !== 'cancelled')
-        this.#tell(
-          'failing',
-          `no backup was made in ${folder}: ${ended ? 'it took too long' : explain(error)}`,
-        )
+        this.#fail(`no backup was made in ${folder}: ${ended ? 'it took too long' : explain(error)}`)
       return null
     } finally {
       clearTimeout(timer)
@@ -223,10 +233,11 @@ export class AutoBackups {
     const contents = await contentsOf(sql)
     // A copy may share this folder with the real server, whose backups it would push out.
     if (contents.id === null || (await isCopy(sql))) return null
-    const about = { plenum: version, files: this.#readFiles(), isForOperator: true } as const
+    const about = { plenum: version, files: this.#readFiles(), reader: 'shelf' } as const
     const { made, warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
-    if (warnings.length > 0) {
-      this.#tell('waiting', `no backup is made now: ${warnings.join('; ')}`)
+    // The older Plenum, which would restore it, cannot end a ballot that lacks its keys.
+    if (occasion === 'upgrade' && warnings.length > 0) {
+      log({ level: 'info', event: 'backupPutOff', reason: `no backup is made now: ${warnings.join('; ')}` })
       return null
     }
     const periods = await secretPeriodsIn(sql)
@@ -234,7 +245,8 @@ export class AutoBackups {
     const all = await listShelved(folder)
     const size = all[0] ? (await stat(all[0].path)).size : 0
     if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
-    const fresh = shelve(folder, made, occasion, contents)
+    const isClean = periods.every(({ until }) => until !== null)
+    const fresh = shelve(folder, made, occasion, { ...contents, isClean })
     const check = (path: string): Promise<unknown> => readContents(createReadStream(path))
     const options = { replace: true, asFolder: true, kind: fresh.owner, check }
     await unlessDied(
@@ -252,16 +264,15 @@ export class AutoBackups {
     this.#state = 'on'
     this.#told = ''
     log({ level: 'info', event: 'backupMade', occasion, file: fresh.path })
-    return { path: fresh.path, made, isComplete: leftOut.length === 0 }
+    return { path: fresh.path, made, isClean, isComplete: leftOut.length === 0 && warnings.length === 0 }
   }
 
   /** Logs each reason once in a row. */
-  #tell(state: 'waiting' | 'failing', reason: string): void {
-    this.#state = state
+  #fail(reason: string): void {
+    this.#state = 'failing'
     if (reason === this.#told) return
     this.#told = reason
-    if (state === 'waiting') this.#deps.log({ level: 'info', event: 'backupPutOff', reason })
-    else this.#deps.log({ level: 'error', event: 'backupFailed', reason })
+    this.#deps.log({ level: 'error', event: 'backupFailed', reason })
   }
 }
 

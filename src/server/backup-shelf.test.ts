@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { dayMs, listShelved, type Occasion, type Shelved, shelve, surplus } from './backup-shelf.ts'
 
-const club = { id: 'aaaaaaaa-0000', isEmpty: false }
+const club = { id: 'aaaaaaaa-0000', isEmpty: false, isClean: false }
 const on = (day: number, occasion: Occasion = 'daily', contents = club, folder = '/') =>
   shelve(folder, new Date(day * dayMs + 3_723_004), occasion, contents)
 const days = (some: Shelved[]) => some.map(({ made }) => Math.floor(made.getTime() / dayMs))

@@ -19,14 +19,22 @@ export type Shelved = Readonly<{
   /** The beginning of the association's id: several may share a folder. */
   owner: string
   isEmpty: boolean
+  /** Whether it was made while the database held no vote's secrets. */
+  isClean: boolean
 }>
 
 export const ownerOf = ({ id }: Contents): string => (id ?? '').slice(0, 8)
 
-export function shelve(folder: string, made: Date, occasion: Occasion, contents: Contents): Shelved {
-  const [owner, { isEmpty }] = [ownerOf(contents), contents]
-  const name = `${made.toISOString().replaceAll(':', '')}-${occasion}-${owner}${isEmpty ? '-empty' : ''}.plenum`
-  return { path: join(folder, name), made, occasion, owner, isEmpty }
+export function shelve(
+  folder: string,
+  made: Date,
+  occasion: Occasion,
+  contents: Contents & { isClean: boolean },
+): Shelved {
+  const [owner, { isEmpty, isClean }] = [ownerOf(contents), contents]
+  const marks = `${isEmpty ? '-empty' : ''}${isClean ? '-clean' : ''}`
+  const name = `${made.toISOString().replaceAll(':', '')}-${occasion}-${owner}${marks}.plenum`
+  return { path: join(folder, name), made, occasion, owner, isEmpty, isClean }
 }
 
 /** The backups in these folders, the newest first. Files of other names are not Plenum's to touch. */
@@ -34,8 +42,8 @@ export async function listShelved(...folders: readonly string[]): Promise<Shelve
   const found: Shelved[] = []
   for (const folder of new Set(folders))
     for (const name of await readdir(folder).catch(() => [])) {
-      const [, time = '', occasion = '', owner = '', empty] =
-        /^([\d-]{10}T[\d.]{10}Z)-([a-z]+)-([\da-f]{8})(-empty)?\.plenum$/.exec(name) ?? []
+      const [, time = '', occasion = '', owner = '', empty, clean] =
+        /^([\d-]{10}T[\d.]{10}Z)-([a-z]+)-([\da-f]{8})(-empty)?(-clean)?\.plenum$/.exec(name) ?? []
       const made = new Date(time.replace(/T(\d\d)(\d\d)/, 'T$1:$2:'))
       if (Object.hasOwn(kept, occasion) && !Number.isNaN(made.getTime()))
         found.push({
@@ -44,6 +52,7 @@ export async function listShelved(...folders: readonly string[]): Promise<Shelve
           occasion: occasion as Occasion,
           owner,
           isEmpty: Boolean(empty),
+          isClean: Boolean(clean),
         })
     }
   return found.sort((one, other) => other.made.getTime() - one.made.getTime())

@@ -41,7 +41,7 @@ function take(
   return takeBackup(sql, doors, {
     plenum: version,
     files: Object.fromEntries(files),
-    isForOperator: reader === 'operator',
+    reader,
   })
 }
 

@@ -32,6 +32,7 @@ import {
 import type { Config } from './settings/config.ts'
 import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
 import { hasOrganisers, type Known } from './restored.ts'
+import { Rewrites } from './rewrites.ts'
 
 const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help all" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
@@ -185,6 +186,8 @@ async function close(
   }
   const isLast = await postgres.leave()
   if (!isLast && command === 'serve') await backups.atStop()
+  // What cannot be done now stays owed until the next start.
+  if (isLast) await withDatabase(config, (sql) => new Rewrites(config, log).look(sql)).catch(() => undefined)
   const current = isLast ? await backUpAll(config, backups).catch(failed) : null
   await postgres.close()
   if (current) await writeSeal(cluster, current).catch(failed)

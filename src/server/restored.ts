@@ -1,6 +1,6 @@
 // What follows a restore: the database stays a copy, or goes on as the real one.
 
-import type { ISql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import type { Head } from '../db/backup/file.ts'
 import { copyWords, markCopy, markReal, readTakeoverUrl } from '../db/backup/restored.ts'
 import { doors } from '../doors.ts'
@@ -42,10 +42,13 @@ export type Known = 'nothing' | 'real' | 'copy' | 'current'
 
 /** Runs in the transaction of a restore. `notes` are for the operator. */
 export async function settleRestore(
-  tx: ISql,
+  tx: TransactionSql,
   head: Head,
   known: Known,
 ): Promise<{ keepsDomain: boolean; notes: string[] }> {
+  for (const schema of schemas) await schema.mendRestored?.(tx)
+  // The backup cannot know which of these were deleted after it. The next listing of each place tells.
+  await tx`delete from plenum.secret_backup`
   // Without organisers there are no votes in a backup, and nobody could end the time as a copy.
   if (known === 'current' || !(await hasOrganisers(tx))) return { keepsDomain: true, notes: [] }
   const since = await markCopy(tx, head.made, known === 'copy' ? null : await takeoverUrlOf(tx, head))

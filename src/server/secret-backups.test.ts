@@ -18,6 +18,11 @@ test('a backup replaces only those of votes that had ended before it', () => {
   assert.deepEqual(times(replacedBy(new Date(9), backups, periods)), [2, 3, 5, 6, 7])
 })
 
+test('a clean backup is never replaced, even if a restore has put its time into a vote', () => {
+  const clean = dated(nameOf('5f0c1a9e', new Date(2), true))
+  assert.deepEqual([clean.made, replacedBy(new Date(9), [clean], [period(1, 3)])], [new Date(2), []])
+})
+
 test('the last backup from before a vote stays until a week after its end', () => {
   const periods = [period(1, null), period(3, 4), period(5, null), period(20, null)]
   assert.deepEqual(times(lastBeforeSecrets(backups, periods, new Date(7 * dayMs))), [2, 4, 9])

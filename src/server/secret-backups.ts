@@ -3,15 +3,18 @@
 import type { SecretPeriod } from '../hub/door.ts'
 import { dayMs } from './backup-shelf.ts'
 
-/** `made` is by the database's clock, as the periods are. */
-type Dated = Readonly<{ made: Date }>
+/** `made` is by the database's clock, as the periods are. A clean backup is known to hold no secrets, whatever its time. */
+export type Dated = Readonly<{ made: Date; isClean: boolean }>
 
 /** The backups that hold the secrets of a vote that is over. */
 export const holdingSecrets = <Backup extends Dated>(
   backups: readonly Backup[],
   periods: readonly SecretPeriod[],
 ): Backup[] =>
-  backups.filter(({ made }) => periods.some(({ since, until }) => until && since <= made && made <= until))
+  backups.filter(
+    ({ made, isClean }) =>
+      !isClean && periods.some(({ since, until }) => until && since <= made && made <= until),
+  )
 
 /** Those of them that may go, now that the backup of `checked` has been read back from the same place. */
 export const replacedBy = <Backup extends Dated>(

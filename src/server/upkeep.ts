@@ -12,9 +12,11 @@ import { postgresName } from './settings/folder-defaults.ts'
 import type { Config } from './settings/config.ts'
 import { confirmReal, describeCopy } from './restored.ts'
 import { copyWords, isCopy } from '../db/backup/restored.ts'
-import { keepsSecrets, troubleOf } from './offsite/plan.ts'
+import { troubleOf } from './offsite/plan.ts'
 import { sendIfDue } from './offsite/send.ts'
-import { readOffsite } from './offsite/store.ts'
+import { confirmDeleted, type PlaceKind, readKeptBackups, replacementMs } from './kept-backups.ts'
+import { Rewrites } from './rewrites.ts'
+import { type Offsite, readOffsite } from './offsite/store.ts'
 
 /** Disk and backups are looked after once in this many intervals of -poll. */
 const pollsPerLook = 5
@@ -33,6 +35,7 @@ export type CaretakerDeps = Readonly<{ backups: AutoBackups; lostKeys: LostKeys 
 export class Caretaker implements Upkeep {
   readonly #config: Config
   readonly #deps: CaretakerDeps
+  readonly #rewrites: Rewrites
   readonly #stopping = new AbortController()
   #running: Promise<void> = Promise.resolve()
   /** An upload can take long, and must not hold up the rest. */
@@ -44,10 +47,12 @@ export class Caretaker implements Upkeep {
   #isReadOnly = false
   #toldDisk: Standing['disk'] = 'fine'
   #toldFault: string | null = null
+  #toldKept: readonly string[] = []
 
   constructor(config: Config, deps: CaretakerDeps) {
     this.#config = config
     this.#deps = deps
+    this.#rewrites = new Rewrites(config, deps.log)
   }
 
   start(sql: ISql): void {
@@ -63,7 +68,9 @@ export class Caretaker implements Upkeep {
         await this.#tellCopy(sql).catch(ignore)
         await this.#lookAtMode(sql).catch(ignore)
         await this.#hostFault()
+        await this.#rewrites.look(sql, signal).catch(ignore)
         await backups.look(sql, signal).catch(ignore)
+        await this.#tellKept(sql).catch(ignore)
         await this.#lookOffsite(sql).catch(ignore)
       }
     })()
@@ -105,9 +112,44 @@ export class Caretaker implements Upkeep {
       last: place.copiedAt?.toISOString() ?? null,
       isFailing: !this.#isCopy && troubleOf(place) !== null,
     }
-    const isKeptOffsite = place && !this.#isCopy && keepsSecrets(place, await secretPeriodsIn(sql))
-    const undeletable = backups.hasUndeletable ? 'local' : isKeptOffsite ? 'offsite' : null
+    const undeletable = this.#isCopy ? null : await this.#placeWithSecrets(sql, place)
     return { disk: await this.disk(), isKeyLost, offsite, undeletable, ...(await backups.standing(sql)) }
+  }
+
+  /** Where a counted vote's secrets are overdue in a backup. If the cause is known, nobody waits for the usual time. */
+  async #placeWithSecrets(sql: ISql, offsite: Offsite | null): Promise<PlaceKind | null> {
+    const { backups } = this.#deps
+    // The folder may have changed since the last look. A database that takes no writes must still give its standing.
+    await backups.remember(sql).catch(() => undefined)
+    const periods = await secretPeriodsIn(sql)
+    const isHeldUp = {
+      local: backups.hasUndeletable || backups.isFailing,
+      offsite: Boolean(offsite?.failure ?? offsite?.inventory.unchecked),
+    }
+    for (const place of ['local', 'offsite'] as const) {
+      const kept = await readKeptBackups(sql, periods, isHeldUp[place] ? 0 : replacementMs)
+      if (kept.some((one) => one.place === place)) return place
+    }
+    return offsite?.inventory.keptSecrets ? 'offsite' : null
+  }
+
+  /** Logs each overdue backup once. */
+  async #tellKept(sql: ISql): Promise<void> {
+    if (this.#isCopy) return
+    await this.#deps.backups.remember(sql)
+    const kept = await readKeptBackups(sql, await secretPeriodsIn(sql), replacementMs)
+    for (const { name: file, location } of kept.filter(({ name }) => !this.#toldKept.includes(name)))
+      this.#deps.log({
+        level: 'error',
+        event: 'secretBackupKept',
+        file,
+        reason: `it may still be in ${location}`,
+      })
+    this.#toldKept = kept.map(({ name }) => name)
+  }
+
+  async confirmDeleted(tx: ISql, place: PlaceKind): Promise<void> {
+    await confirmDeleted(tx, place, await secretPeriodsIn(tx))
   }
 
   async acceptKey(): Promise<void> {
@@ -148,6 +190,8 @@ export class Caretaker implements Upkeep {
         'the database takes no writes: see whether it is read-only, or its quota is used up',
       (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
       this.#deps.backups.isFailing && 'backups fail',
+      this.#rewrites.trouble !== null &&
+        `a counted vote's secrets are still in the database's files: ${this.#rewrites.trouble}`,
       this.#offsiteTrouble !== null && `off-site backups fail: ${this.#offsiteTrouble}`,
     ]
     return [...worries, ...ofDoors].filter(Boolean).join('; ') || null

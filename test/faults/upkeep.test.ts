@@ -39,7 +39,7 @@ test('a folder looks after itself', async (t) => {
 
   try {
     await t.test(
-      'it makes a daily backup, and one after a meeting that waits for a secret vote',
+      'it makes a daily backup, and one after a meeting although a secret ballot runs',
       async () => {
         await made('daily')
         assert.equal((await standing()).isCopyDue, false)
@@ -49,10 +49,9 @@ test('a folder looks after itself', async (t) => {
           insert into membership_meeting (name, dateandtime, allmembers, state) values ('AGM', now(), true, 2);
           insert into plenum.minutes (meeting_id, version, line_id, facts) values (1, 1, 1, '{}')`),
         )
-        await logged('backupPutOff')
-        assert.deepEqual([(await standing()).backups, await occasions()], ['waiting', ['daily']])
-        await folder.query((sql) => sql`delete from plenum.ballot_key`)
         await made('meeting')
+        assert.deepEqual(await occasions(), ['meeting', 'daily'])
+        await folder.query((sql) => sql`delete from plenum.ballot_key`)
         const [newest] = await listShelved(shelf)
         assert.equal((await readContents(createReadStream(newest.path))).isEmpty, false)
         assert.equal((await stat(newest.path)).mode & 0o077, 0)

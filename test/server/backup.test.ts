@@ -45,6 +45,8 @@ async function contents(sql: Sql): Promise<Record<string, unknown>> {
       .map(({ conname }) => String(conname))
       .toSorted()
   })
+  // A folder's server does this work by itself, and strikes it off.
+  delete all['plenum.owed_rewrite']
   return all
 }
 

@@ -1,6 +1,6 @@
 // What a backup holds is read from its rows here, whereas the server goes by its time.
 import assert from 'node:assert/strict'
-import { mkdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rename, rm, rmdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { after, test } from 'node:test'
@@ -230,6 +230,104 @@ test('a backup that cannot be deleted is reported and tried again, after a resta
   place.fault = () => false
   await eventually('its hidden version is deleted', async () => !(await undeletable()), 20)
   assert.equal(place.hidden.size, 0)
+})
+
+test('the warning stays while hidden versions cannot be listed, until an administrator has deleted them', async () => {
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  const during = await sendOne()
+  place.fault = ({ url }) => url.includes('?versions') && refusal
+  await vote.end()
+  await eventually('the place is reported', async () => (await undeletable()) === 'offsite')
+  assert.ok(!club.plenum.logs.some(({ event, file }) => event === 'secretBackupDeleted' && file === during))
+
+  // A retry sends nothing, and so gets no header that names a version.
+  let listings = 0
+  place.fault = ({ url }) =>
+    url.includes('?versions')
+      ? (listings++, refusal)
+      : { status: 200, body: Array.from(place.files.keys(), (key) => `<Key>${key}</Key>`).join('') }
+  await eventually('it is tried again, twice', async () => listings > 1, 20)
+  assert.equal(await undeletable(), 'offsite')
+  await until(
+    'the attempt is over',
+    async () =>
+      (await club.db.sql`select from plenum.offsite where next_at < now() + interval '20 minutes'`).length >
+      0,
+  )
+  await club.ok('PUT', '/upkeep/deleted', { place: 'offsite' })
+  assert.equal(await undeletable(), undefined)
+
+  place.fault = () => false
+  place.pageSize = 2
+  await sendOne()
+  assert.equal(place.hidden.size, 0)
+  place.pageSize = 1000
+})
+
+test('a bucket that names versions and keeps none raises no alarm', async () => {
+  place.fault = ({ url }) => url.includes('?versions') && s3Error(501, 'NotImplemented', 'No versions')
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  const during = await sendOne()
+  await vote.end()
+  const isDeleted = async () =>
+    club.plenum.logs.some(({ event, file }) => event === 'secretBackupDeleted' && file === during)
+  await eventually('it is deleted', isDeleted)
+  assert.equal(await undeletable(), undefined)
+  place.fault = () => false
+})
+
+test('a backup that nothing has replaced is reported, also once its folder is out of use', async () => {
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  await sendOne()
+  await stop(club)
+  // The mark of a backup that has just died keeps the next one waiting.
+  const [{ owner }] = await listShelved(folder)
+  const mark = join(folder, `.${owner}.attempts`)
+  await writeFile(mark, `1 ${2 ** 30}`)
+  await club.start(flags)
+  await vote.end()
+  await eventually('the folder is reported', async () => (await undeletable()) === 'local')
+  // A stop would make the backup.
+  await club.plenum.kill()
+  await club.db.sql`update plenum.offsite set next_at = now()`
+
+  await rm(mark, { force: true })
+  const { sql } = club.db
+  await sql`update plenum.secret_period set since = since - interval '6 minutes', until = until - interval '6 minutes' where vote_id = ${vote.id}`
+  await sql`update plenum.secret_backup set made = made - interval '6 minutes'`
+  await club.start(['-rate', '0'])
+  await club.plenum.logged(({ event, reason }) => event === 'secretBackupKept' && reason.includes(folder))
+  assert.equal(await undeletable(), 'local')
+  await club.ok('PUT', '/upkeep/deleted', { place: 'local' })
+  assert.equal(await undeletable(), 'offsite')
+  await sql`update plenum.secret_period set since = since + interval '6 minutes', until = until + interval '6 minutes' where vote_id = ${vote.id}`
+  await stop(club)
+  await club.start(flags)
+  await eventually('both places are clean', isForgotten(vote))
+  await eventually('nothing needs the organisers', async () => !(await undeletable()))
+})
+
+test('a backup from after the count outlasts a restore from the time of the vote', async () => {
+  const vote = await onlyTotals()
+  await vote.cast(bo, 1)
+  const download = await backUp(club, 'organiser')
+  await vote.end()
+  const [offsite, [local]] = [await sendOne(), await localNames()]
+  assert.match(`${offsite} ${local}`, /-clean\.age .*-clean\.plenum$/)
+  const [settings] = await club.db.sql`select url, login, password from plenum.offsite`
+  // The next one for the place would take its place in the folder.
+  const kept = local.replace('-offsite-', '-upgrade-').replace('-meeting-', '-upgrade-')
+  await rename(local, kept)
+
+  await restore(club, download, { flags, args: ['-real'] })
+  await club.db.sql`update plenum.offsite set ${club.db.sql(settings)}`
+  await vote.desk('calloff', { reason })
+  await vote.reaches('over')
+  await sendOne()
+  assert.deepEqual([place.files.has(offsite), (await localNames()).includes(kept)], [true, true])
 })
 
 test('a node that was away at the count cleans its own folder', async (t) => {

@@ -17,6 +17,8 @@ export async function openMockPlace(t: { after: (end: () => unknown) => void }) 
     files: new Map<string, Buffer>(),
     /** What deleting has left behind, by version. */
     hidden: new Map<string, { tag: string; name: string }>(),
+    /** How many versions a listing has at most. */
+    pageSize: 1000,
     fault: (_request: IncomingMessage): Answer | false => false,
   }
   const { files, hidden } = place
@@ -31,7 +33,10 @@ export async function openMockPlace(t: { after: (end: () => unknown) => void }) 
         ...Array.from(files.keys(), (key) => entry('Version', key, 'latest', true)),
         ...Array.from(hidden, ([id, one]) => entry(one.tag, one.name, id, one.tag === 'DeleteMarker')),
       ]
-      return { status: 200, body: entries.join('') }
+      const from = Number(searchParams.get('key-marker'))
+      const next = from + place.pageSize
+      const more = `<IsTruncated>true</IsTruncated><NextKeyMarker>${next}</NextKeyMarker>`
+      return { status: 200, body: (next < entries.length ? more : '') + entries.slice(from, next).join('') }
     }
     if (!name) return { status: 200, body: Array.from(files.keys(), (key) => `<Key>${key}</Key>`).join('') }
     if (method === 'GET') return { status: files.has(name) ? 200 : 404, body: files.get(name) }

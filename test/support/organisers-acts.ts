@@ -165,6 +165,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'PUT /organisers/:organiser/account': withNewestOrganiser('PUT', '/account', { account: 'hers' }),
   'DELETE /organisers/:organiser': withNewestOrganiser('DELETE', ''),
   'DELETE /meetings/:meeting/rewording': (scene) => api(scene, 'DELETE', '/rewording'),
+  'PUT /upkeep/deleted': ({ club }) => club.call('PUT', '/upkeep/deleted', { place: 'local' }),
   'PUT /import/seen': ({ club }) => club.call('PUT', '/import/seen', { kind: 'importUndid' }),
   'PUT /activity/seen': ({ club }) => club.call('PUT', '/activity/seen', { entry: 1 }),
   'POST /meetings': async (scene) =>

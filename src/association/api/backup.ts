@@ -1,4 +1,5 @@
 import type { HttpBindings } from '@hono/node-server'
+import * as v from 'valibot'
 import { BackupRefused } from '../../db/backup/backup.ts'
 import { readUpkeep } from '../home/needs.ts'
 import { requireDownloadable } from '../invitations/mails-only.ts'
@@ -71,6 +72,17 @@ export const backupRoutes = [
     repeatable: 'The key is accepted by then.',
     async handle({ upkeep }) {
       await upkeep.acceptKey()
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/upkeep/deleted',
+    summary: "Confirms that the backups with a finished vote's secrets are gone from a place.",
+    allows: ['administrator'],
+    log: 'backupsDeleted',
+    body: v.strictObject({ place: v.picklist(['local', 'offsite']) }),
+    async handle({ body, transaction, upkeep }) {
+      await transaction((tx) => upkeep.confirmDeleted(tx, body.place))
     },
   }),
   // Not GET: the answer to a HEAD is never read, and would keep the backup's connection.

@@ -30,6 +30,7 @@ import { isDoubtful, isOfOneMail, namesUnknownAddress, refusalPattern } from './
 import { forgetRefusals, recordRefusal, requeueRefused } from './refusals.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
 import { isClosedVote, keepSent, phasesWith } from '../../meeting/api.ts'
+import { oweRewrite } from '../../db/rewrite.ts'
 
 export const occasionOf = (whom: Whom): Occasion =>
   whom === 'toRemind'
@@ -345,8 +346,12 @@ export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): 
   const change = changeAfter(tx, mail, trouble, met?.kind === 'limit' ? limitPauseMinutes : 60)
   await tx`update ${tableOf(tx, mail)} set claim = null, ${change} where ${isRowOf(tx, mail)}`
   // A receipt holds the member's answers. Any other mail is kept while its refusal may turn out to be the account's.
-  if (mail.table === 'post')
-    await tx`
-      update plenum.post p set details = '{}' where id = ${mail.id} and due_at is null
-        and (kind = 'receipt' or not exists (select from plenum.mail_refusal r where r.queue = 'post' and r.id = p.id))`
+  if (mail.table !== 'post') return
+  const [emptied] = await tx<{ isAfterCount: boolean }[]>`
+    update plenum.post p set details = '{}' from (select details from plenum.post where id = ${mail.id}) sent
+    where id = ${mail.id} and due_at is null
+      and (kind = 'receipt' or not exists (select from plenum.mail_refusal r where r.queue = 'post' and r.id = p.id))
+    returning kind = 'receipt' and occurrence is null and sent.details -> 'tracking' is not null "isAfterCount"`
+  // `forgetReceipts` has left it its member's tracking code.
+  if (emptied?.isAfterCount) await oweRewrite(tx, 'plenum.post')
 }

@@ -10,6 +10,12 @@ import { type End, format, type Head, type Named, pack } from './file.ts'
 /** By table and column, the SQL that stands in for a secret which only the operator may have. The row is `t`. */
 export type Withheld = Readonly<Record<string, Readonly<Record<string, string>>>>
 
+/** What holds the secrets at hand. An automatic backup has these tables without rows, and stand-ins for these columns. */
+export type Fleeting = Readonly<{ tables: readonly string[]; columns: Withheld }>
+
+/** Who gets a backup. The server's own go to its `shelf`, where they stay for longer than a meeting's ballot does. */
+export type Reader = 'operator' | 'organiser' | 'shelf'
+
 /** What backups need to know of a door. */
 export type StoredDoor = Readonly<{
   name: string
@@ -18,6 +24,7 @@ export type StoredDoor = Readonly<{
     foreign?: ForeignTables
     outside?: OutsideTables
     withheld?: Withheld
+    fleeting?: Fleeting
     secretsAtHand?(sql: ISql): Promise<string | null>
   }>
 }>
@@ -30,7 +37,7 @@ export type Backup = Readonly<{
   made: Date
   /** Tables that Plenum did not make, and could not make again. */
   leftOut: readonly string[]
-  /** Why this backup holds more secrets than others do. */
+  /** Why the database holds more secrets than at other times. A backup for the shelf lacks those. */
   warnings: readonly string[]
   bytes: AsyncGenerator<Buffer>
 }>
@@ -42,6 +49,7 @@ const maxFetch = 5000
 const ownWithheld: Withheld = {
   'plenum.acme': { body: "''" },
   'plenum.offsite': { url: "''", login: "''", password: "''" },
+  'plenum.secret_backup': { location: "''" },
   'plenum.cluster': { secret: 'uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())' },
 }
 
@@ -54,7 +62,7 @@ const ownWithheld: Withheld = {
 export async function takeBackup(
   sql: Sql,
   doors: readonly StoredDoor[],
-  { isForOperator, ...about }: Pick<Head, 'plenum' | 'files'> & { isForOperator: boolean },
+  { reader, ...about }: Pick<Head, 'plenum' | 'files'> & { reader: Reader },
 ): Promise<Backup> {
   // No migration runs between the snapshot and the locks: a table that it rewrote would seem empty.
   await sql`select pg_advisory_lock(${lockSpace}, ${locks.migration})`
@@ -94,14 +102,20 @@ export async function takeBackup(
     schema: state.schema,
     outside,
   }
-  const withheld = isForOperator ? [] : [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
+  const fleeting = reader === 'shelf' ? doors.flatMap(({ schema }) => schema.fleeting ?? []) : []
+  const withheld =
+    reader === 'organiser'
+      ? [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
+      : fleeting.map(({ columns }) => columns)
+  const omitted = {
+    tables: fleeting.flatMap(({ tables }) => tables),
+    columns: Object.fromEntries(withheld.flatMap((one = {}) => Object.entries(one))),
+  }
   return {
     made: state.made,
     leftOut: all.filter((table) => !names.has(table)).map(({ schema, name }) => `${schema}.${name}`),
     warnings,
-    bytes: pack(
-      linesOf(sql, head, names, Object.fromEntries(withheld.flatMap((one = {}) => Object.entries(one)))),
-    ),
+    bytes: pack(linesOf(sql, head, names, omitted)),
   }
 }
 
@@ -109,13 +123,14 @@ async function* linesOf(
   sql: Sql,
   head: Head,
   names: ReadonlyMap<Table, Named>,
-  withheld: Withheld,
+  omitted: Fleeting,
 ): AsyncGenerator<string> {
   yield `${JSON.stringify(head)}\n`
   let rows = 0
   for (const [table, { schema, name }] of names) {
     yield `${JSON.stringify({ table: { schema, name, columns: table.columns.map(({ name }) => name) } })}\n`
-    rows += yield* rowsOf(sql, table, withheld[`${table.schema}.${name}`] ?? {})
+    const fullName = `${table.schema}.${name}`
+    if (!omitted.tables.includes(fullName)) rows += yield* rowsOf(sql, table, omitted.columns[fullName] ?? {})
   }
   yield `${JSON.stringify({ end: { rows, sequences: await readSequences(sql, names) } })}\n`
 }

@@ -36,6 +36,8 @@ const settings = {
   log_error_verbosity: 'terse',
   log_min_error_statement: 'panic',
   log_checkpoints: 'off',
+  // A recycled segment keeps what a count has deleted.
+  wal_recycle: 'off',
 } as const
 
 /** How long to wait for a server that another process starts or stops, or for the remains of a killed one. */

@@ -106,7 +106,9 @@ export const serverEvents = {
     occasion: 'text',
     file: 'text',
   }),
-  backupPutOff: info('a backup is due, and waits for the end of a secret vote', { reason: 'text' }),
+  backupPutOff: info("an upgrade goes on without its backup, because a meeting's secret vote is running", {
+    reason: 'text',
+  }),
   backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
     reason: 'text',
   }),
@@ -116,10 +118,21 @@ export const serverEvents = {
       file: 'text',
     },
   ),
-  secretBackupKept: error("a backup with a finished vote's secrets cannot be deleted. Plenum tries again", {
-    file: 'text',
-    reason: 'text',
-  }),
+  secretBackupKept: error(
+    "a backup with a finished vote's secrets is not known to be gone. Plenum tries again",
+    {
+      file: 'text',
+      reason: 'text',
+    },
+  ),
+  tablesRewritten: info(
+    "what a count has deleted is [gone from these tables' files](../operator/secret-votes.md#after-the-count)",
+    { tables: 'text' },
+  ),
+  rewriteOverdue: warn(
+    "what a count has deleted is still in the database's files after a day. Plenum tries again",
+    { reason: 'text' },
+  ),
   offsiteSent: info('an encrypted backup has arrived off-site', { file: 'text' }),
   offsiteDoubtful: warn('that backup could not be read back, or the place keeps deleted ones', {
     reason: 'text',

@@ -112,6 +112,7 @@ export const incidentKinds = {
   }),
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
   restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'], isOfMeeting: true }),
+  urnLost: kind<{ poll: number; question: string }>({ shown: 'all', isOfMeeting: true }),
   restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'], isOfMeeting: true }),
   // `gaps` are several short outages within the span.
   providerDown: kind<Span & { provider: string; locksOut: boolean; gaps?: Span[] }>({

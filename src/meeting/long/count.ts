@@ -28,6 +28,7 @@ import { settleTie } from './ties.ts'
 import { closingLines, tallyLines } from '../voting/question.ts'
 import type { Answered } from './put.ts'
 import { inBatches } from '../../db/batches.ts'
+import { oweRewrite } from '../../db/rewrite.ts'
 
 /** What the election of a secret vote has come to. */
 export type Decrypted = Readonly<{
@@ -60,8 +61,10 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
   if (secret) await countSecret(counting, secret)
   else await countOpen(counting)
   // The polls have the totals now. Only who has answered, and when, is kept.
-  if (vote.terms.names === 'totals')
+  if (vote.terms.names === 'totals') {
     await tx`update plenum.written_vote set choice = null where meeting_id = ${meeting}`
+    await oweRewrite(tx, 'plenum.written_vote')
+  }
   await tx`
     update plenum.poll o set opened_at = l.opened_at, closes_at = l.until, ended_at = l.closed_at
     from plenum.long_vote l where l.meeting_id = ${meeting} and o.meeting_id = ${meeting}`

@@ -1,6 +1,6 @@
 // What a restore means for the votes and meetings that were not over in its backup.
 
-import type { ISql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import type { Unfinished } from '../../hub/door.ts'
 import { isConvened } from '../preparation/convening.ts'
 import type { Happening } from '../incidents/kinds.ts'
@@ -15,6 +15,8 @@ import { instantOf, readVote } from './read.ts'
 import { takeStep } from './steps.ts'
 import { isKeyLost, readElection } from './secret/read.ts'
 import { type Phase, phasesWith } from '../voting/phase-kinds.ts'
+import { systemLine } from '../model/lines.ts'
+import { writeChange } from './lines.ts'
 
 const words = {
   draft: 'a vote that was a draft',
@@ -112,4 +114,18 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
   // This sign replaces any earlier one.
   await tx`update plenum.long_clock set refused_at = null`
   await leaveSign(tx, new Date(0).toISOString())
+}
+
+/** An automatic backup has neither the keys nor the urn of a meeting's ballot, so that ballot cannot go on. */
+export async function abortKeylessBallots(tx: TransactionSql): Promise<void> {
+  const ballots = await tx<{ id: number; meeting: number; question: string }[]>`
+    select id, meeting_id meeting, question from plenum.poll join plenum.ballot_key on poll_id = id
+    where ended_at is null and private_key is null`
+  for (const { id, meeting, question } of ballots) {
+    await writeChange(tx, meeting, {
+      lines: [systemLine('urnLost'), systemLine('pollAborted')],
+      endPoll: { id, ending: 'aborted', isSecret: true },
+    })
+    await recordIncident(tx, meeting, { type: 'urnLost', poll: id, question })
+  }
 }

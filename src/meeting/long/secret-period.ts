@@ -47,9 +47,9 @@ export async function completeSecretPeriods(sql: ISql): Promise<void> {
 }
 
 export async function readSecretPeriods(sql: ISql): Promise<SecretPeriod[]> {
-  // The backup before an upgrade is of the older tables.
+  // The backup before an upgrade is of the older tables, and may hold any vote's secrets.
   const [table] = await sql`select where to_regclass('plenum.secret_period') is not null`
-  if (!table) return []
+  if (!table) return [{ since: new Date(0), until: null }]
   // An end in the future is of a clock that was set back. No backup can be later yet.
   return await sql<SecretPeriod[]>`
     select since, case when until < now() then until end "until" from plenum.secret_period

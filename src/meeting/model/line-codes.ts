@@ -280,6 +280,7 @@ export const lineCodes = {
   ),
   keyGivenUp: notice("{by} stopped waiting for a teller's key"),
   urnNeverOpened: notice('The urn was never opened: the vote has no result'),
+  urnLost: notice('The urn is not in the backup from which the server was restored: the vote has no result'),
   keysLost: notice("The urn cannot be opened: no teller's key is left"),
 
   checkedIn: presence('Member {name} was checked in by {by}'),

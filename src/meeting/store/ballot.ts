@@ -1,6 +1,7 @@
 import { Buffer } from 'node:buffer'
-import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
-import type { ISql, PendingQuery, Row, Sql, TransactionSql } from 'postgres'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { oweRewrite } from '../../db/rewrite.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
 import {
   type BallotKeys,
@@ -167,30 +168,7 @@ export async function closeUrn(
   }
   await tx`delete from plenum.urn where poll_id = ${poll}`
   await tx`update plenum.ballot_key set private_key = null, stamp_private = null where poll_id = ${poll}`
-}
-
-/**
- * Delays between vacuum attempts. An old transaction, such as a backup, can keep deleted rows alive for
- * hours, and autovacuum skips small tables.
- */
-const sweptAfterSeconds = [0, 1, 5, 30, 300, 3600, 36_000]
-
-/**
- * Vacuums away the deleted rows, which would reveal the ballots' arrival order and the private keys. If
- * another vote has ballots in the urn, the end of that vote finishes the job.
- */
-export async function sweepUrn(sql: Sql): Promise<void> {
-  for (const seconds of sweptAfterSeconds) {
-    await wait(seconds * 1000, undefined, { ref: false })
-    try {
-      await sql`vacuum plenum.urn, plenum.ballot_key`
-      const [urn] = await sql<{ isSwept: boolean }[]>`
-        select pg_relation_size('plenum.urn') = 0 or exists (select from plenum.urn) "isSwept"`
-      if (urn?.isSwept) return
-    } catch {
-      // The database may be back the next time.
-    }
-  }
+  await oweRewrite(tx, 'plenum.urn', 'plenum.ballot_key')
 }
 
 /** SQL for the secret vote `o` as JSON; null if the poll is not secret. */

@@ -20,7 +20,7 @@ import type { PublishedKeys } from '../model/secret.ts'
 import type { Meeting } from '../model/view.ts'
 import type { BlindedPaper, Write } from '../model/writes.ts'
 import { buildView, type StoredMeeting } from '../commands/view.ts'
-import { insertPapers, publishedKeys, readSigner, signPapers, sweepUrn } from './ballot.ts'
+import { insertPapers, publishedKeys, readSigner, signPapers } from './ballot.ts'
 import { allSettled, writeChanges } from './changes.ts'
 import { isFingerprinted, withFingerprints } from './fingerprints.ts'
 import { readKicked } from './follow.ts'
@@ -126,10 +126,7 @@ export class MeetingStore implements RoomStore<Meeting, Write, Committed> {
       this.#goesAlone = true
       const { poll, ...others } = await commit(sql, this.#fence, whole, lastLine.time, clock, parts)
       this.#goesAlone = write.lines.length > maxShared
-      if (write.endPoll?.isSecret) {
-        this.#signer = null
-        void sweepUrn(sql)
-      }
+      if (write.endPoll?.isSecret) this.#signer = null
       return {
         poll: poll && { id: poll.id, endsInMs: poll.endsAt - clock() },
         ...(hashes && { written: whole.lines }),

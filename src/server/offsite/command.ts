@@ -73,8 +73,7 @@ async function set(sql: Sql, { isKeyNew, ...asked }: Setting): Promise<Outcome> 
   const about = key
     ? `Only this key opens them. It is not stored, and is never shown again. Keep it away from the server, with two people:\n\n${key}\n`
     : 'The key stays the same.'
-  if (place.region === null)
-    warnings.push('Plenum cannot see whether the place keeps deleted backups in a trash bin or in snapshots')
+  warnings.push('Plenum cannot see whether the place keeps deleted backups in a trash bin or in snapshots')
   const aside = warnings.map((warning) => `note: ${warning}`).join('\n')
   return { ok: true, text: `The server will send its backups to ${place.url}\n${about}`, aside }
 }

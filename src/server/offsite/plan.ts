@@ -1,8 +1,7 @@
 // When an off-site backup is due, and which ones stay.
 
-import type { SecretPeriod } from '../../hub/door.ts'
 import { dayMs } from '../backup-shelf.ts'
-import { holdingSecrets } from '../secret-backups.ts'
+import type { Dated } from '../secret-backups.ts'
 import type { Inventory, Offsite } from './store.ts'
 
 const hourMs = 3_600_000
@@ -37,28 +36,24 @@ export function caveatsOf({ unchecked, undeleted, keptSecrets }: Inventory): str
   ]
 }
 
-/** Whether backups with a finished vote's secrets are at the place, and something keeps them from being deleted. */
-export function keepsSecrets({ failure, inventory }: Offsite, periods: readonly SecretPeriod[]): boolean {
-  const { known = [], unchecked, keptSecrets } = inventory
-  const isHeldUp = Boolean(failure ?? unchecked)
-  return Boolean(keptSecrets) || (isHeldUp && holdingSecrets(known.map(dated), periods).length > 0)
-}
-
 /** Several associations may share a place. */
 export const prefixOf = (owner: string): string => `plenum-${owner}-`
 
-export const nameOf = (owner: string, made: Date): string =>
-  `${prefixOf(owner)}${made.toISOString().replaceAll(':', '')}.age`
+export const nameOf = (owner: string, made: Date, isClean = false): string =>
+  `${prefixOf(owner)}${made.toISOString().replaceAll(':', '')}${isClean ? '-clean' : ''}.age`
 
 /** A name of `nameOf`, with its time. */
-export const dated = (name: string): Readonly<{ name: string; made: Date }> => ({
+export const dated = (name: string): Dated & Readonly<{ name: string }> => ({
   name,
-  made: new Date(name.replace(/^plenum-\w+-(.{13})(\d\d)(.*)\.age$/, '$1:$2:$3')),
+  made: new Date(name.replace(/^plenum-\w+-(.{13})(\d\d)(.*Z).*$/, '$1:$2:$3')),
+  isClean: name.endsWith('-clean.age'),
 })
 
 /** The association's backups in the XML of a listing. Their names have no character that XML or a URL would escape. */
 export const namesIn = (listing: string, owner: string): string[] => [
-  ...new Set(listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z\\.age(?=<)`, 'g'))),
+  ...new Set(
+    listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z(?:-clean)?\\.age(?=<)`, 'g')),
+  ),
 ]
 
 export const isBackupName = (name: string, owner: string): boolean => namesIn(`>${name}<`, owner)[0] === name

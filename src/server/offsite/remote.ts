@@ -26,12 +26,18 @@ export class Remote {
   readonly #place: Place
   readonly #signal: AbortSignal
   readonly #basicLogin: string
-  #hasVersions = false
+  #hasVersions: boolean
 
-  constructor(place: Place, signal: AbortSignal) {
+  constructor(place: Place, signal: AbortSignal, hasVersions = false) {
+    this.#hasVersions = hasVersions
     this.#place = place
     this.#signal = signal
     this.#basicLogin = Buffer.from(`${place.login}:${place.password}`).toString('base64')
+  }
+
+  /** Whether the bucket has shown, now or earlier, that it keeps versions. */
+  get hasVersions(): boolean {
+    return this.#hasVersions
   }
 
   /**
@@ -93,7 +99,11 @@ export class Remote {
   async purgeDeleted(prefix: string, isOwn: (name: string) => boolean): Promise<string | null> {
     if (this.#place.region === null) return null
     try {
-      const listing = await this.list(prefix, 'versions')
+      const listing = await this.list(prefix, 'versions').catch((error: unknown) => {
+        // Cloudflare's R2 names a version for each upload, keeps none, and answers "not implemented" here.
+        if (error instanceof PlaceRefusal && error.status === 501) this.#hasVersions = false
+        throw error
+      })
       const entries = (tag: string) =>
         listing
           .split(`<${tag}>`)
@@ -121,12 +131,15 @@ export class Remote {
   async list(prefix: string, query: 'list-type=2' | 'versions' = 'list-type=2'): Promise<string> {
     const [, bucket, ...folders] = new URL(this.#place.url).pathname.split('/')
     const start = encodeURIComponent(decodeURIComponent(folders.join('/')) + prefix)
-    const response = await (this.#place.region === null
-      ? this.#ask('PROPFIND', '')
-      : this.#ask('GET', `/${bucket}?${query}&prefix=${start}`))
-    let text = ''
-    for await (const part of upTo(maxListingBytes, response)) text += part.toString('latin1')
-    return text
+    if (this.#place.region === null) return await textOf(await this.#ask('PROPFIND', ''))
+    let listing = ''
+    for (let after: string | null = ''; after !== null;) {
+      const page = await textOf(await this.#ask('GET', `/${bucket}?${query}&prefix=${start}${after}`))
+      listing += page
+      if (listing.length > maxListingBytes) throw new SetupError("the place's answer is too long")
+      after = nextPageOf(page)
+    }
+    return listing
   }
 
   async #headers(method: string, url: URL): Promise<Record<string, string>> {
@@ -180,10 +193,25 @@ export class Remote {
   }
 }
 
-async function* upTo(maxBytes: number, parts: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  let bytes = 0
-  for await (const part of parts) {
-    if ((bytes += part.length) > maxBytes) throw new SetupError("the place's answer is too long")
-    yield part
-  }
+async function textOf(response: IncomingMessage): Promise<string> {
+  let text = ''
+  for await (const part of response as AsyncIterable<Buffer>)
+    if ((text += part.toString('latin1')).length > maxListingBytes)
+      throw new SetupError("the place's answer is too long")
+  return text
+}
+
+/** The parameters that continue a listing, by the elements that give them. */
+const markers = {
+  NextContinuationToken: 'continuation-token',
+  NextKeyMarker: 'key-marker',
+  NextVersionIdMarker: 'version-id-marker',
+}
+
+/** What to add to the query for the rest of S3's listing; null if `page` is its end. */
+function nextPageOf(page: string): string | null {
+  if (elementText(page, 'IsTruncated') !== 'true') return null
+  const given = Object.entries(markers).filter(([element]) => elementText(page, element) !== '')
+  if (given.length === 0) throw new SetupError('the place lists only a part of its files')
+  return given.map(([element, name]) => `&${name}=${encodeURIComponent(elementText(page, element))}`).join('')
 }

@@ -8,6 +8,7 @@ import type { Door, SecretPeriod } from '../../hub/door.ts'
 import { type AutoBackups, secretPeriodsIn } from '../auto-backups.ts'
 import { contentsOf } from '../backup-contents.ts'
 import { ownerOf } from '../backup-shelf.ts'
+import { rememberBackups } from '../kept-backups.ts'
 import { hasEndedSince, replacedBy } from '../secret-backups.ts'
 import { caveatsOf, dated, isDue } from './plan.ts'
 import { type Inventory, nextAttempt, type Offsite } from './store.ts'
@@ -46,7 +47,9 @@ export async function sendIfDue(place: Offsite, deps: Deps): Promise<void> {
   }
   const save = (inventory: Inventory): Promise<unknown> => sql`
     update plenum.offsite set inventory = ${JSON.stringify(inventory)}::text::jsonb where next_at = ${claim.until}::text::timestamptz`
-  const transfer = new Transfer(place, owner, { stopping, periods, save, log })
+  const remember = (names: readonly string[], areOthersGone: boolean): Promise<void> =>
+    rememberBackups(sql, { place: 'offsite', location: place.url }, names.map(dated), areOthersGone)
+  const transfer = new Transfer(place, owner, { stopping, periods, save, remember, log })
   try {
     // The listing comes first, so that a place which is down costs no backup.
     await transfer.survey()

@@ -11,6 +11,8 @@ export type Inventory = Readonly<{
   unchecked?: (SentFile & { reason: string }) | null
   /** The last one that another server has sent, and when that was noticed. */
   foreign?: { file: string; at: string }
+  /** Set once the bucket has shown that it keeps versions. */
+  hasVersions?: boolean
   /** A warning if deleted ones stay as hidden versions. */
   undeleted?: string | null
   /** Why backups with a finished vote's secrets are still there after an attempt to delete them. */

@@ -13,6 +13,8 @@ type Deps = Readonly<{
   stopping: AbortSignal
   periods: readonly SecretPeriod[]
   save: (inventory: Inventory) => Promise<unknown>
+  /** Records that these backups are at the place, and whether all others are gone for good. */
+  remember: (names: readonly string[], areOthersGone: boolean) => Promise<void>
   log: Log
 }>
 
@@ -23,6 +25,7 @@ export class Transfer {
   readonly #remote: Remote
   readonly #periods: readonly SecretPeriod[]
   readonly #save: (inventory: Inventory) => Promise<unknown>
+  readonly #remember: Deps['remember']
   readonly #log: Log
   readonly #stopping: AbortSignal
   inventory: Inventory
@@ -32,9 +35,14 @@ export class Transfer {
   constructor(place: Offsite, owner: string, deps: Deps) {
     this.#place = place
     this.#owner = owner
-    this.#remote = new Remote(place, deps.stopping)
+    this.#remote = new Remote(
+      place,
+      deps.stopping,
+      place.inventory.hasVersions ?? Boolean(place.inventory.undeleted),
+    )
     this.#periods = deps.periods
     this.#save = deps.save
+    this.#remember = deps.remember
     this.#log = deps.log
     this.#stopping = deps.stopping
     this.inventory = place.inventory
@@ -49,12 +57,14 @@ export class Transfer {
       known: this.#earlier,
       ...(file && { foreign: { file, at: this.#place.now.toISOString() } }),
     })
+    await this.#remember(this.#earlier, false)
   }
 
   /** Sends a backup, removes the surplus ones, and returns its name there. */
-  async send({ path, made }: Made): Promise<string> {
-    const name = nameOf(this.#owner, made)
+  async send({ path, made, isClean }: Made): Promise<string> {
+    const name = nameOf(this.#owner, made, isClean)
     await this.#note({ known: [...this.#earlier, name] })
+    await this.#remember([name], false)
     await this.readBack(await this.#uploadMakingRoom(path, name))
     await this.forget()
     // Those with secrets that are left have been reported, and must not make this attempt fail.
@@ -74,7 +84,9 @@ export class Transfer {
     for (const { name: file } of replaced)
       try {
         await this.#remove([file])
-        this.#log({ level: 'info', event: 'secretBackupDeleted', file })
+        const { undeleted: reason } = this.inventory
+        if (reason) this.#log({ level: 'error', event: 'secretBackupKept', file, reason })
+        else this.#log({ level: 'info', event: 'secretBackupDeleted', file })
       } catch (error) {
         if (this.#stopping.aborted) throw error
         refusal = describeError(error)
@@ -133,10 +145,11 @@ export class Transfer {
       known: (this.inventory.known ?? []).filter((name) => !names.includes(name)),
       undeleted: await this.#remote.purgeDeleted(prefixOf(owner), (name) => isBackupName(name, owner)),
     })
+    await this.#remember(this.inventory.known ?? [], !this.inventory.undeleted)
   }
 
   async #note(learned: Inventory): Promise<void> {
-    this.inventory = { ...this.inventory, ...learned }
+    this.inventory = { ...this.inventory, ...learned, hasVersions: this.#remote.hasVersions }
     await this.#save(this.inventory)
   }
 }

@@ -16,7 +16,7 @@ const maxTrialMs = 40 * 60_000
 const inMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
 export async function measureBackup(sql: Sql): Promise<number> {
-  const { bytes } = await takeBackup(sql, doors, { plenum: '', files: {}, isForOperator: true })
+  const { bytes } = await takeBackup(sql, doors, { plenum: '', files: {}, reader: 'shelf' })
   let size = 0
   for await (const part of bytes) size += part.length
   await sql`rollback`

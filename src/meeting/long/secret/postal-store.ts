@@ -1,6 +1,7 @@
 // Reads the slips and the count of a secret vote's postal ballots.
 
 import type { ISql } from 'postgres'
+import { oweRewrite } from '../../../db/rewrite.ts'
 import type { MemberId } from '../../model/member.ts'
 import { hasBallot } from '../../store/turnout.ts'
 import { type Envelope, type PostalEntry, slipsToOpen } from './data.ts'
@@ -67,6 +68,7 @@ export async function takePostalCount(
 ): Promise<Readonly<{ voters: readonly MemberId[]; counts: readonly PostalEntry[] }> | null> {
   const { opened, entry } = await readPost(tx, meeting)
   await tx`update plenum.postal_count set counts = null where meeting_id = ${meeting}`
+  if (entry) await oweRewrite(tx, 'plenum.postal_count')
   return entry?.isConfirmed ? { voters: opened, counts: entry.counts } : null
 }
 

@@ -8,6 +8,7 @@ import type { Content } from '../../../belenios/write.ts'
 import { writtenResult } from '../../../belenios/written.ts'
 import { millionths } from '../../../counting/shares.ts'
 import type { Retry } from '../../../db/contention.ts'
+import { oweRewrite } from '../../../db/rewrite.ts'
 import { holdMeetingWrites } from '../../preparation/meeting-tables.ts'
 import type { Decrypted } from '../count.ts'
 import { recordIncident } from '../../incidents/store.ts'
@@ -37,6 +38,7 @@ async function end(tx: ISql, meeting: number, result: string | null): Promise<vo
     update plenum.election set stage = ${result === null ? 'abandoned' : 'done'}, result = ${result}, server_key = null
     where meeting_id = ${meeting}`
   await tx`update plenum.election_teller set output = null where meeting_id = ${meeting}`
+  await oweRewrite(tx, 'plenum.election', 'plenum.election_teller', 'plenum.election_credential')
   await unlinkBallots(tx, meeting)
 }
 

@@ -160,6 +160,7 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   restored: plain('restored'),
   restoredDraft: plain('restored'),
   restoredMeeting: plain('restored'),
+  urnLost: plain('restored'),
   restoredComing: plain('restored'),
   restoredResult: plain('restored'),
   countedAnyway: plain('held'),

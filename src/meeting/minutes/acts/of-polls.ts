@@ -9,7 +9,7 @@ import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import { missingPostalPapers } from '../postal.ts'
 import type { FoundAct } from './data.ts'
 
-type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'mendedEntries' | 'long' | 'rules'>
+type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'mendedEntries' | 'long' | 'rules' | 'incidents'>
 
 export const isDecided = ({ decision, annulled }: MinutesPoll): boolean =>
   Boolean(decision?.outcome) && !annulled
@@ -41,6 +41,8 @@ function voided({ polls, items }: Meeting, poll: MinutesPoll, act: FoundAct): Fo
 function stopsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundAct[]): FoundAct[] {
   const { id, ending, decision, voters } = poll
   if (ending !== 'aborted' || facts.long || decision?.manner === 'assent') return []
+  // No officer has stopped a ballot that a restore has lost.
+  if (facts.incidents?.some((one) => one.type === 'urnLost' && one.poll === id)) return []
   // 0.5.0 stored no stop.
   const wasSeen = decision?.mode === 'named' && voters > 0
   const stop = stored.find(({ former }) => former === id) ?? { kind: wasSeen ? 'stopped' : 'stoppedUnseen' }

@@ -121,6 +121,10 @@ function Entry({
           call('PUT', `/organisers/${Number(values['organiser'])}/stays`),
         )}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
+      {kind === 'undeletable' &&
+        acting(label, () =>
+          call('PUT', '/upkeep/deleted', { place: values['place'] === 'offsite' ? 'offsite' : 'local' }),
+        )}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}
       {needKinds[kind].canWait && (

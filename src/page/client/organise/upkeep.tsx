@@ -25,7 +25,6 @@ function standingOf({ backups, lastBackup, lastDownload, offsite }: UpkeepData):
       : lastBackup === null
         ? t('backup.soon')
         : t('backup.last', { when: momentOf(lastBackup) }),
-    backups === 'waiting' && t('backup.waiting'),
     offsite?.last ? t('offsite.last', { when: momentOf(offsite.last) }) : t('backup.away'),
     lastDownload !== null && t('backup.downloaded', { when: momentOf(lastDownload) }),
   ]

@@ -728,6 +728,7 @@ CREATE TABLE plenum.postal_count (
   entered_by_chair bigint,
   is_confirmed boolean NOT NULL DEFAULT false,
   is_shared boolean NOT NULL DEFAULT false,
+  encrypts_up_to integer NOT NULL DEFAULT 0,
   PRIMARY KEY (meeting_id)
 );
 

@@ -185,7 +185,10 @@ test('a server that is stopped right after a count leaves nothing, also in segme
 
 /** Runs the folder's PostgreSQL as 0.10.0 did, until several recycled segments have this text. */
 async function runRecycling(text: string): Promise<void> {
-  const cluster = await findCluster(join(folder.path, 'postgres'), { folders: process.env.PATH.split(':'), program: import.meta.filename })
+  const cluster = await findCluster(join(folder.path, 'postgres'), {
+    folders: process.env.PATH.split(':'),
+    program: import.meta.filename,
+  })
   const { child } = await launch(cluster, { listen_addresses: '', port: '5432' })
   for (let segment = 0; segment < 4; segment++) {
     await sql`select pg_logical_emit_message(true, 'test', ${text}::text)`

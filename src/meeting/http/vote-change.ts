@@ -35,10 +35,15 @@ export type VoteAct<Type extends MeetingCaller['type']> = Readonly<{
   waitedMs: number
 }>
 
+/** Runs `work` in a transaction that has locked the vote. Resolves to null if there is no such vote. */
+type WithVote<Type extends MeetingCaller['type']> = <Result>(
+  work: (act: VoteAct<Type>) => Promise<Result>,
+) => Promise<Result | null>
+
 type Reading<Type extends MeetingCaller['type'], Path extends string, Data> = KeyDeclaration<Type, Path> &
   Readonly<{ view: VoteView<NoInfer<Type>, Data> }>
 
-type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, More> = Logging<
+type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, More, Prepared> = Logging<
   v.InferOutput<Body>
 > &
   Readonly<{
@@ -47,8 +52,10 @@ type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, 
     isInAdvanceToo?: true
     /** Set if it stores answers, and changes nothing of the vote itself. */
     isAnswer?: true
+    /** Long work that `change` needs. It runs first, and holds the vote's lock only within `withVote`. */
+    prepare?: (withVote: WithVote<Type>, sent: v.InferOutput<Body>) => Promise<Prepared>
     /** May return further fields of the answer. */
-    change: (act: VoteAct<Type>, sent: v.InferOutput<Body>) => Promise<More>
+    change: (act: VoteAct<Type>, sent: v.InferOutput<Body>, prepared?: Prepared) => Promise<More>
   }>
 
 /** The vote that can be cast in writing for this meeting, or null. */
@@ -98,13 +105,15 @@ export function voteChange<
   Body extends v.GenericSchema,
   Data extends object,
   More extends object | void,
+  Prepared,
 >({
   view,
   isInAdvanceToo,
   isAnswer,
+  prepare,
   change,
   ...declared
-}: Reading<Type, Path, Data> & Changing<Type, Body, More>): VoteRoute<
+}: Reading<Type, Path, Data> & Changing<Type, Body, More, Prepared>): VoteRoute<
   'POST',
   Path,
   Body,
@@ -118,15 +127,21 @@ export function voteChange<
     async handle({ transaction, caller, confirmCaller, signer, waitedMs, readBody }) {
       const { meeting } = caller
       const sent = await readBody()
-      return await transaction(async (tx) => {
-        if (isAnswer) await holdUnlessClosed(tx, meeting)
-        else await holdMeetingWrites(tx, meeting)
-        await confirmCaller(tx)
-        const vote = await findVote(tx, meeting)
-        if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
-        await view.guard?.(tx, vote, caller)
+      const withVote: WithVote<Type> = (work) =>
+        transaction(async (tx) => {
+          if (isAnswer) await holdUnlessClosed(tx, meeting)
+          else await holdMeetingWrites(tx, meeting)
+          await confirmCaller(tx)
+          const vote = await findVote(tx, meeting)
+          if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
+          await view.guard?.(tx, vote, caller)
+          return await work({ tx, vote, caller, signer, waitedMs: waitedMs() })
+        })
+      const prepared = await prepare?.(withVote, sent)
+      return await withVote(async (act) => {
+        const { tx, vote } = act
         if (isOneOf(caller, keyHolders)) await noteUse(tx, meeting, caller.id)
-        const work = (): Promise<More> => change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent)
+        const work = (): Promise<More> => change({ ...act, waitedMs: waitedMs() }, sent, prepared)
         const more = await logged(tx, caller, actOf(declared, sent), sent, () =>
           view.watch ? view.watch(tx, vote, caller, work) : work(),
         )

@@ -6,7 +6,14 @@ import { readIncidents } from '../incidents/store.ts'
 import { isCandidate } from '../long/organising.ts'
 import type { DeskData } from '../long/data.ts'
 import { planElection } from '../long/secret/plan.ts'
-import { changeSlips, confirmPostalCount, enterPostalCount, showPost } from '../long/secret/postal.ts'
+import {
+  changeSlips,
+  confirmPostalCount,
+  enterPostalCount,
+  findPapersToEncrypt,
+  showPost,
+} from '../long/secret/postal.ts'
+import { encryptPapers } from '../long/secret/postal-box.ts'
 import { readElection } from '../long/secret/read.ts'
 import { callingOff, extension, givingUp, isWaitingForPaper } from '../long/phases.ts'
 import { takeStep } from '../long/steps.ts'
@@ -225,7 +232,12 @@ export const deskRoutes = [
     log: 'postConfirmed',
     body: fields.PostalConfirmFields,
     view: desk,
-    change: ({ tx, vote, caller }, sent) => confirmPostalCount(tx, vote, sent, caller),
+    async prepare(withVote, { version }) {
+      const papers = await withVote(({ tx, vote, caller }) => findPapersToEncrypt(tx, vote, version, caller))
+      return papers && (await encryptPapers(papers))
+    },
+    change: ({ tx, vote, caller }, sent, ballots) =>
+      confirmPostalCount(tx, vote, { ...sent, ballots: ballots ?? null }, caller),
   }),
   voteChange({
     path: 'vote.calloff',

@@ -141,6 +141,10 @@ export type DeskPost = {
   /** Set if more than one person has made an entry. */
   isShared?: true
   mayConfirm: boolean
+  /** Set if confirming the entry encrypts its papers into the box, and deletes its totals. */
+  goesIntoBox?: true
+  /** While a confirmation encrypts them: how many envelopes are done. */
+  encrypted?: number
 }
 
 /** `DeskData.secret`. `isWeighed`: the weights differ, so the organiser is warned that sums may give votes away. */

@@ -16,6 +16,7 @@ type StoredCount = Readonly<{
   isConfirmed: boolean
   /** Whether more than one person has made an entry. */
   isShared: boolean
+  encryptsUpTo: number
 }>
 
 export type Post = Readonly<{
@@ -35,7 +36,7 @@ export async function readPost(sql: ISql, meeting: number): Promise<Post> {
     from plenum.postal_slip s join plenum.roll using (meeting_id, member_id) where s.meeting_id = ${meeting} order by 1`
   const [count] = await sql<StoredCount[]>`
     select coalesce(counts, '[]') counts, entered_by "by", entered_by_chair chair, version, envelopes, is_confirmed "isConfirmed",
-      is_shared "isShared"
+      is_shared "isShared", encrypts_up_to "encryptsUpTo"
     from plenum.postal_count where meeting_id = ${meeting}`
   const toOpen = slipsToOpen(slips.filter(({ isStruck }) => !isStruck))
   const isOutdated = toOpen.length !== count?.envelopes || toOpen.some(({ isOpened }) => !isOpened)

@@ -15,7 +15,6 @@ import { findOwnMember } from '../../store/clerks.ts'
 import { recordAct } from '../../store/officers-acts.ts'
 import { hasBallot } from '../../store/turnout.ts'
 import { changeOfCount } from '../../voting/count-change.ts'
-import { minVoters } from '../../voting/data.ts'
 import { namelessCount } from '../../voting/nameless-count.ts'
 import { papersIn } from '../../voting/totals.ts'
 import { closingUnlessHeld, isWaitingForPost } from '../phases.ts'
@@ -24,7 +23,15 @@ import { accepted, Refused, refused } from '../refused.ts'
 import { isStanding } from '../standing-officers.ts'
 import { takeStep } from '../steps.ts'
 import type { DeskPost, PostalEntry } from './data.ts'
-import { encryptPost } from './postal-box.ts'
+import {
+  countEncrypted,
+  goesIntoBox,
+  maxEncryptedEnvelopes,
+  type PapersToEncrypt,
+  type PostalBallots,
+  readPapersToEncrypt,
+  storePostalBallots,
+} from './postal-box.ts'
 import { type Post, readPost } from './postal-store.ts'
 import { readElection } from './read.ts'
 
@@ -63,6 +70,7 @@ export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise
   const { slips, toOpen, entry } = post
   const isOwn = await isOwnEntry(sql, vote, post, officer)
   const isReady = entry !== null && !entry.isOutdated
+  const encrypted = entry ? countEncrypted(vote.meeting, entry.version) : undefined
   return {
     post: {
       voters: await readPostalVoters(sql, vote),
@@ -77,6 +85,8 @@ export async function showPost(sql: ISql, vote: Vote, officer: Officer): Promise
       isOwn,
       ...(entry?.isShared && { isShared: true }),
       mayConfirm: isReady && !(isOwn && (await ownCountRefusal(sql, vote, officer))),
+      ...(isReady && goesIntoBox(entry) && { goesIntoBox: true }),
+      ...(encrypted !== undefined && { encrypted }),
     },
   }
 }
@@ -164,8 +174,9 @@ export async function enterPostalCount(tx: ISql, vote: Vote, sent: SentCount, by
   })
   await tx`update plenum.postal_slip set is_opened = member_id = any(${[...toOpen]}::bigint[]) where meeting_id = ${meeting}`
   await tx`
-    insert into plenum.postal_count as known (meeting_id, version, envelopes, counts, entered_by, entered_by_chair)
-    values (${meeting}, 1, ${toOpen.length}, ${JSON.stringify(counts)}::text::jsonb, ${by.name}, ${by.type === 'chair' ? by.id : null})
+    insert into plenum.postal_count as known (meeting_id, version, envelopes, counts, entered_by, entered_by_chair, encrypts_up_to)
+    values (${meeting}, 1, ${toOpen.length}, ${JSON.stringify(counts)}::text::jsonb, ${by.name}, ${by.type === 'chair' ? by.id : null},
+      ${maxEncryptedEnvelopes})
     on conflict (meeting_id) do update set version = known.version + 1, envelopes = excluded.envelopes, counts = excluded.counts,
       entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair, is_shared = ${isShared}`
   await recordIncident(tx, meeting, { type: 'postEntered', version: (entry?.version ?? 0) + 1, by: by.name })
@@ -178,36 +189,62 @@ async function isOnSeenLink(sql: ISql, vote: Vote, { entry }: Post, by: Officer)
   return false
 }
 
-type Confirmation = Readonly<{ version: number; witness?: string | undefined }>
+type Confirmation = Readonly<{ version: number; witness?: string | undefined; ballots: PostalBallots | null }>
 
-/** Makes the entry final, and closes the vote unless an incident holds it. */
-export async function confirmPostalCount(
-  tx: ISql,
+type Confirmable = Readonly<{ post: Post; entry: NonNullable<Post['entry']>; isOwn: boolean }>
+
+/** Throws unless this officer may confirm this version now. Returns null if it is confirmed already. */
+async function admitConfirmation(
+  sql: ISql,
   vote: Vote,
-  { version, witness }: Confirmation,
+  version: number,
   by: Officer,
-): Promise<void> {
-  const { meeting } = vote
-  const post = await readPost(tx, meeting)
-  const { entry, setAside } = post
-  // The same request again.
-  if (entry?.isConfirmed && entry.version === version) return
+): Promise<Confirmable | null> {
+  const post = await readPost(sql, vote.meeting)
+  const { entry } = post
+  if (entry?.isConfirmed && entry.version === version) return null
   requireWaitingForPost(vote)
-  if (!(await readElection(tx, meeting))?.hasKey) throw refused('keyLost')
+  if (!(await readElection(sql, vote.meeting))?.hasKey) throw refused('keyLost')
   if (!entry) throw new Refused(refuse('nothingEntered'), 409)
   if (entry.version !== version) throw new Refused(refuse('countChanged'), 409)
   if (entry.isOutdated) throw refused('otherEnvelopes')
-  const isOwn = await isOwnEntry(tx, vote, post, by)
-  const refusal = isOwn && (await ownCountRefusal(tx, vote, by))
+  const isOwn = await isOwnEntry(sql, vote, post, by)
+  const refusal = isOwn && (await ownCountRefusal(sql, vote, by))
   if (refusal) throw refusal
-  const isFew = entry.envelopes > 0 && entry.counts.some((count) => papersIn(count) < minVoters)
-  if (isFew) await encryptPost(tx, vote, post.opened, entry.counts)
+  return { post, entry, isOwn }
+}
+
+/** What has to be encrypted before `confirmPostalCount`; null if nothing. The caller holds the vote's lock. */
+export async function findPapersToEncrypt(
+  tx: ISql,
+  vote: Vote,
+  version: number,
+  by: Officer,
+): Promise<PapersToEncrypt | null> {
+  const admitted = await admitConfirmation(tx, vote, version, by)
+  if (!admitted || !goesIntoBox(admitted.entry)) return null
+  return await readPapersToEncrypt(tx, vote, admitted.post.opened, admitted.entry)
+}
+
+/** Makes the entry final, and closes the vote unless an incident holds it. `ballots` were made from the same version. */
+export async function confirmPostalCount(
+  tx: ISql,
+  vote: Vote,
+  { version, witness, ballots }: Confirmation,
+  by: Officer,
+): Promise<void> {
+  const { meeting } = vote
+  const admitted = await admitConfirmation(tx, vote, version, by)
+  if (!admitted) return
+  const { post, entry, isOwn } = admitted
+  const { setAside } = post
+  if (ballots) await storePostalBallots(tx, meeting, ballots, entry.counts)
   await tx`update plenum.postal_count set is_confirmed = true where meeting_id = ${meeting}`
   await recordIncident(tx, meeting, {
     type: 'postCounted',
     envelopes: entry.envelopes,
     setAside,
-    ...(isFew && { isEncrypted: true }),
+    ...(ballots && { isEncrypted: true }),
     enteredBy: entry.by,
     ...(witness && { witness }),
     by: isOwn ? entry.by : by.name,

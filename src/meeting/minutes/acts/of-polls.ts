@@ -9,7 +9,10 @@ import type { MinutesFacts, MinutesPoll } from '../facts.ts'
 import { missingPostalPapers } from '../postal.ts'
 import type { FoundAct } from './data.ts'
 
-type Meeting = Pick<MinutesFacts, 'items' | 'polls' | 'standings' | 'mendedEntries' | 'long' | 'rules' | 'incidents'>
+type Meeting = Pick<
+  MinutesFacts,
+  'items' | 'polls' | 'standings' | 'mendedEntries' | 'long' | 'rules' | 'incidents'
+>
 
 export const isDecided = ({ decision, annulled }: MinutesPoll): boolean =>
   Boolean(decision?.outcome) && !annulled

@@ -3,12 +3,16 @@ import { useEffect, useState } from 'preact/hooks'
 import type { DeskData, VoteData } from '../../../meeting/long/data.ts'
 import type { DeskPost } from '../../../meeting/long/secret/data.ts'
 import { MainButton } from '../ballot/step.tsx'
-import { PostalEntry } from '../forms/count/postal-entry.tsx'
+import { Encrypting, PostalEntry, withProgress } from '../forms/count/postal-entry.tsx'
+import { PostalSheet } from '../forms/count/postal-sheet.tsx'
 import { t } from '../forms/count/texts.ts'
 import { read, request } from '../kit/request.ts'
 import type { VoteClient } from './client.ts'
 
 type Props = { client: VoteClient; data: VoteData; linkPath: string }
+
+/** The server answers once it has encrypted the papers. */
+const confirmationMs = 120_000
 
 /** Shows what an organiser has entered, and confirms it. */
 export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | null {
@@ -16,6 +20,7 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
   /** The version that the reader says they have checked. */
   const [checked, setChecked] = useState<number | null>(null)
   const [isRefused, setRefused] = useState(false)
+  const [isSending, setSending] = useState(false)
   const load = async (): Promise<void> => {
     const answer = await read(`${linkPath}/vote.desk`)
     if (answer.ok) setPost(((await answer.json()) as DeskData).post ?? null)
@@ -34,7 +39,10 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ version }),
     }
-    const answer = await request(`${linkPath}/vote.postconfirm`, sent).catch(() => null)
+    setSending(true)
+    const confirmation = request(`${linkPath}/vote.postconfirm`, sent, confirmationMs)
+    const answer = await withProgress(confirmation, load).catch(() => null)
+    setSending(false)
     setRefused(answer?.ok !== true)
     await client.refresh()
   }
@@ -43,6 +51,7 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
       <h2>{t('post.title')}</h2>
       <p>{t('count.check', { name: entry.by })}</p>
       <PostalEntry post={post} questions={data.questions} />
+      <PostalSheet title={data.title} post={post} questions={data.questions} />
       <label class="choice">
         <input
           type="checkbox"
@@ -52,7 +61,11 @@ export function ConfirmPost({ client, data, linkPath }: Props): JSX.Element | nu
         {t('post.checked')}
       </label>
       {isRefused && <p role="alert">{t('post.unconfirmed')}</p>}
-      <MainButton label={t('count.confirm')} onPress={checked === version ? () => void confirm() : null} />
+      <Encrypting post={post} />
+      <MainButton
+        label={t('count.confirm')}
+        onPress={checked === version && !isSending ? () => void confirm() : null}
+      />
     </section>
   )
 }

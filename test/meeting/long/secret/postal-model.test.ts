@@ -69,6 +69,9 @@ async function play(place: number): Promise<void> {
   // A paper that does not count is entered as invalid, or is missing.
   const invalid = random.chance(0.7) ? opened.length - byPost.length : 0
   const version = await enterPost(vote, [], countOf(method, byPost, invalid))
+  // With the rule of an entry from before the upgrade, so few members can have public totals.
+  const limit = random.pick([0, 50])
+  await club.db.sql`update plenum.postal_count set encrypts_up_to = ${limit} where meeting_id = ${vote.id}`
   assert.equal((await vote.as(chair, 'postconfirm', { version })).status, 200)
   await vote.reaches('over')
 
@@ -96,7 +99,7 @@ async function play(place: number): Promise<void> {
   assert.equal(status, 0, texts.join('\n'))
   const { text: proofs } = await vote.minutes('election.proofs.json')
   const verdict = await verifyArchive(await people.archive(), { ...nothingKept, proofs })
-  const encrypted = byPost.length < 5 ? opened.length : 0
+  const encrypted = byPost.length < 5 || opened.length <= limit ? opened.length : 0
   assert.equal(verdict.counted.ballots, online.length + encrypted)
   if (encrypted > 0)
     assert.deepEqual(json.facts.polls[0].totals.post, {

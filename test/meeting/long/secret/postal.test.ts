@@ -10,6 +10,8 @@ import { changeMember } from '../../../support/organisers.ts'
 import { countsOf, enterPost, totals } from '../../../support/postal.ts'
 import { backUp, confirmReal, restore } from '../../../support/restore.ts'
 import { sealedAgain, signer, verifyBoth } from '../../../support/verifiers.ts'
+import { openAssociation } from '../../../support/association.ts'
+import { until } from '../../../support/until.ts'
 
 const { club, members, mails } = await openMailingClub(['-rate', '0'])
 const [ada, bo, cy, di, ed] = members
@@ -52,6 +54,8 @@ test('postal ballots turn an election, and each document and verifier says what 
   assert.equal(await asOrganiser(vote, 'count', {}), 'postUncounted')
   assert.equal(await asOrganiser(vote, 'calloff', { reason }), 'voteOver')
   const version = await enterPost(vote, [cy, di, ed, ...others], { ...totals([1, 4]), invalid: 1 })
+  // An entry from before the upgrade keeps its rule, by which these totals are public.
+  await club.db.sql`update plenum.postal_count set encrypts_up_to = default where meeting_id = ${vote.id}`
   const { post, secret, actions } = await vote.desk()
   assert.deepEqual([post.envelopes, secret.stage, actions.toSorted()], [6, 'voting', ['elector', 'slips']])
   assert.equal((await people.asTeller(bo)).json.turn, null)
@@ -197,6 +201,35 @@ test('five envelopes are encrypted too, if only four of their papers are valid',
   await vote.reaches('over')
   const [{ totals: stored, decision }] = (await vote.minutes()).json.facts.polls
   assert.deepEqual([stored.post, decision.outcome.tally], [{ encrypted: 4, invalid: 1 }, [1, 4, 0]])
+})
+
+test('up to 50 envelopes go into the box, outside the lock, and only if their entry is unchanged', async (t) => {
+  const large = await openAssociation(t, ['-rate', '0'])
+  const [chair, ...voters] = await large.addMembers(
+    Array.from({ length: 52 }, (_, n) => ({ name: `Member ${n}` })),
+  )
+  const { vote } = await makeElection(large, { chair, questions: [motion('Buy?')], terms: { byPost: true } })
+  await enterPost(vote, voters, totals([0, 51, 0]))
+  assert.equal((await vote.desk()).post.goesIntoBox, undefined)
+  await vote.desk('slips', { remove: [voters[0]], reason })
+  const { post } = await vote.desk('postcount', countsOf(totals([1, 49, 0])))
+  assert.equal(post.goesIntoBox, true)
+
+  const overtaken = vote.as(chair, 'postconfirm', { version: post.entry.version })
+  await until('the first paper is encrypted', async () => (await vote.desk()).post.encrypted > 0)
+  const { version } = (await vote.desk('postcount', countsOf(totals([0, 50, 0])))).post.entry
+  assert.equal((await overtaken).json.code, 'countChanged')
+  assert.equal((await large.db.sql`select from plenum.election_event where code is not null`).length, 0)
+
+  const twice = await Promise.all([1, 2].map(() => vote.as(chair, 'postconfirm', { version })))
+  assert.deepEqual(
+    twice.map(({ status }) => status),
+    [200, 200],
+  )
+  await vote.reaches('over')
+  const [{ totals: stored, decision }] = (await vote.minutes()).json.facts.polls
+  assert.deepEqual([stored.post, decision.outcome.tally], [{ encrypted: 50 }, [0, 50, 0]])
+  assert.doesNotMatch(await textOf(vote), /On paper/)
 })
 
 test('belenios-tool accepts the archive of a vote with postal ballots', { skip: noTool }, async () => {

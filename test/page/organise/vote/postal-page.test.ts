@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openAssociation } from '../../../support/association.ts'
-import { launchChromium, noChromium, openPage } from '../../../support/browser.ts'
+import { launchChromium, noChromium, openPage, picture } from '../../../support/browser.ts'
 import { makeElection, tellersOf } from '../../../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { election } from '../../../support/long-vote.ts'
@@ -58,6 +58,15 @@ test(
     await scrollAndPress(button(page, 'Enter the count'))
     await assertInSight(page.getByText(/^Entered\. A second person/))
     await see(page, 'post-check')
+    await page.evaluate('window.print = () => (window.hasPrinted = true)')
+    await scrollAndPress(button(page, 'Print the count sheet'))
+    await page.emulateMedia({ media: 'print' })
+    const sheet = await page.locator('body').innerText()
+    await picture(page, 'post-sheet', true)
+    await page.emulateMedia({ media: 'screen' })
+    assert.equal(await page.evaluate('hasPrinted'), true)
+    assert.match(sheet, /^Count of the postal ballots.*3 envelopes were opened.*Quin\s+3.*signature/s)
+    assert.doesNotMatch(sheet, /Di Holm|Confirm/)
 
     const open = async (member) =>
       await openPage(t, browser, club.plenum, `${await vote.pathOf(member)}/vote`, { viewport: smallPhone })

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { DeskPost } from '../../../../../meeting/long/secret/data.ts'
-import { PostalEntry } from '../../../forms/count/postal-entry.tsx'
+import { Encrypting, PostalEntry, withProgress } from '../../../forms/count/postal-entry.tsx'
+import { PostalSheet } from '../../../forms/count/postal-sheet.tsx'
 import { t as countText } from '../../../forms/count/texts.ts'
 import { Asking, Field } from '../../hooks.ts'
 import { askDesk } from '../desk.ts'
@@ -10,6 +11,7 @@ import { PostalPapers } from './papers.tsx'
 import { Slips } from './slips.tsx'
 import type { StepProps } from './step.ts'
 
+type Props = StepProps & { reload: () => Promise<void> }
 type Step = 'slips' | 'papers' | 'check'
 
 function dueStep({ slips, entry }: DeskPost): Step {
@@ -18,7 +20,7 @@ function dueStep({ slips, entry }: DeskPost): Step {
 }
 
 /** The three steps of counting postal ballots. `onDone` follows the confirmation. */
-export function PostalCount({ reload, ...props }: StepProps & { reload: () => Promise<void> }): JSX.Element {
+export function PostalCount({ reload, ...props }: Props): JSX.Element {
   const { post } = props
   const [chosen, choose] = useState(() => dueStep(post))
   // Somebody else may have changed the slips.
@@ -37,12 +39,17 @@ export function PostalCount({ reload, ...props }: StepProps & { reload: () => Pr
       </div>
       {step === 'slips' && <Slips {...props} onDone={thenTo('papers')} />}
       {step === 'papers' && <PostalPapers {...props} onDone={thenTo('check')} />}
-      {step === 'check' && <Confirming {...props} />}
+      {step === 'check' && <Confirming {...props} reload={reload} />}
     </>
   )
 }
 
-function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): JSX.Element | null {
+function Confirming({
+  desk: { meeting, title, questions },
+  post,
+  onDone,
+  reload,
+}: Props): JSX.Element | null {
   const { entry, isOwn, mayConfirm } = post
   const [witness, setWitness] = useState('')
   if (!entry) return null
@@ -58,6 +65,8 @@ function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): 
       <section class="card stack">
         <PostalEntry post={post} questions={questions} />
       </section>
+      <PostalSheet title={title} post={post} questions={questions} />
+      <Encrypting post={post} />
       {mayConfirm && (
         <div class="row">
           {/* Another entry closes the dialog, so that nobody confirms numbers that they have not seen. */}
@@ -66,9 +75,14 @@ function Confirming({ desk: { meeting, questions }, post, onDone }: StepProps): 
             label={label}
             title={label}
             yes={countText('count.confirm')}
-            onYes={() => askDesk(meeting, 'postconfirm', { version: entry.version, witness }).then(onDone)}
+            onYes={() =>
+              withProgress(askDesk(meeting, 'postconfirm', { version: entry.version, witness }), reload).then(
+                onDone,
+              )
+            }
           >
             <p>{t('post.final')}</p>
+            {post.goesIntoBox && <p>{countText('post.sheet.last')}</p>}
             {isOwn && (
               <Field label={t('post.witness')} hint={t('post.alone.about')}>
                 <input

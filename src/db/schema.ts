@@ -193,7 +193,7 @@ export const ownMigrations: Migrations = {
     end loop;
   end $$;
   select plenum.let_site_read(schema_name) from plenum.site_rights() where not may_read`,
-  187: `
+  180: `
   -- The tables whose files still hold deleted secrets.
   create table plenum.owed_rewrite (
     id bigint generated always as identity primary key,

@@ -408,9 +408,9 @@ const migrations: Migrations = {
   )`,
   // Only 0.9.0 uses it, whose nodes serve on while an upgrade replaces them. The next release can drop it.
   179: 'alter table plenum.poll add awaits_sleepers boolean not null default true',
-  188: withoutSecretsInFiles,
+  181: withoutSecretsInFiles,
   // A count that is entered already keeps its rule: after a restore, tellers who have signed its tally accept no other.
-  189: `
+  182: `
   -- Up to this many envelopes are encrypted into the box, however many of their papers are valid.
   alter table plenum.postal_count add encrypts_up_to integer not null default 0`,
 }

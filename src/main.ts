@@ -26,6 +26,7 @@ import { leaveLostTerminals, terminals } from './edge/process/terminal.ts'
 import { type Certificate, CertificateError, readCertificate } from './edge/network/tls.ts'
 import { createReload } from './server/reload.ts'
 import type { Files, Outcome } from './hub/door.ts'
+import type { UpgradeDeps } from './server/upgrade.ts'
 import type { RunningNode } from './server/node.ts'
 import { failureOf, type Result, resultOf, runOneShot, usageStatus } from './server/one-shot.ts'
 import { Signals } from './server/signals.ts'
@@ -246,13 +247,11 @@ async function run(prepared: Prepared): Promise<void> {
   if (invocation.command === 'health') return await finish(runHealth(invocation.config))
   const { runCheck, runMigrate } = await import('./server/commands.ts')
   const { runBackup, runRestore } = await import('./server/backup.ts')
-  if ('config' in invocation && ['migrate', 'check', 'init'].includes(nameOf(invocation)))
-    await (await autoBackups(invocation.config, invocation.settings)).beforeMigration()
   switch (invocation.command) {
     case 'serve':
       return await serve(invocation.config, invocation.settings, prepared)
     case 'migrate':
-      return await finish(runMigrate(invocation.config, logSoon))
+      return await finish(runMigrate(invocation.config, upgradeBy(invocation)))
     case 'check':
       return await finish(
         runCheck(
@@ -263,7 +262,7 @@ async function run(prepared: Prepared): Promise<void> {
             doubts: invocation.settings.config.doubts ?? [],
             version: PLENUM_VERSION,
           },
-          logSoon,
+          upgradeBy(invocation),
         ),
       )
     case 'backup': {
@@ -286,7 +285,7 @@ async function run(prepared: Prepared): Promise<void> {
     case 'staged':
       return await runStaged(invocation, prepared.folder)
     default:
-      return show(await runOneShot(invocation, localFiles))
+      return show(await runOneShot(invocation, localFiles, upgradeBy(invocation)))
   }
 }
 
@@ -350,6 +349,11 @@ async function autoBackups(config: Config, settings: Settings): Promise<AutoBack
   const paths = filesOf(config, settings.config.value as string | null)
   return new AutoBackups(config, { version: PLENUM_VERSION, paths, log: logSoon, takeTime })
 }
+
+const upgradeBy = ({ config, settings }: { config: Config; settings: Settings }): UpgradeDeps => ({
+  log: logSoon,
+  backUp: async () => await (await autoBackups(config, settings)).beforeMigration(),
+})
 
 const nameOf = ({ command }: Invocation): string => (typeof command === 'string' ? command : command.name)
 

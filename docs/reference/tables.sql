@@ -705,7 +705,6 @@ CREATE TABLE plenum.poll (
   correction text,
   is_time_up boolean NOT NULL DEFAULT false,
   is_majority_chosen boolean,
-  awaits_sleepers boolean NOT NULL DEFAULT true,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

@@ -1,8 +1,9 @@
 import type { ISql, Sql, TransactionSql } from 'postgres'
 import { codeOf } from '../db/pool.ts'
-import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../db/schema.ts'
+import { lockSpace, locks, type Migrations, quoteName, requireGrants, SetupError } from '../db/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import type { ChatConfig } from './flags.ts'
+import { missingGrants, signature } from './grants.ts'
 
 /** The namespace of the per-room write locks. The second integer is the room. */
 const chatLockSpace = lockSpace + 2
@@ -45,7 +46,6 @@ const columns: Readonly<Record<'sessions' | 'log', readonly string[]>> = {
   sessions: ['key', 'user', 'room'],
   log: ['message_id', 'room', 'time', 'user', 'message'],
 }
-const signature = 'new_message(integer, timestamp with time zone, text, text)'
 
 /**
  * Creates the chat's tables in `schema` if they are missing, under the migration lock. Existing nodejschat
@@ -65,22 +65,8 @@ async function migrateChat(sql: Sql, schema: string): Promise<boolean> {
     })
   } catch (error) {
     if (codeOf(error) !== '42501') throw error
-    const name = quoteName(schema)
-    const [who] = await sql<{ role: string; database: string; exists: boolean; usable: boolean }[]>`
-      select current_user role, current_database() database, n.oid is not null as exists,
-        coalesce(has_schema_privilege(n.oid, 'USAGE'), false) usable
-      from (values (1)) one left join pg_namespace n on n.nspname = ${schema}`
-    const role = quoteName(who?.role ?? '')
-    if (who?.exists && !who.usable)
-      throw new SetupError(
-        `the role ${who.role} may not use the chat's schema; as its owner run: GRANT USAGE ON SCHEMA ${name} TO ${role};`,
-      )
-    const statements = who?.exists
-      ? `: GRANT CREATE ON SCHEMA ${name} TO ${role};`
-      : ` one of these:\n  CREATE SCHEMA ${name} AUTHORIZATION ${role};\n  GRANT CREATE ON DATABASE ${quoteName(who?.database ?? '')} TO ${role};`
-    throw new SetupError(
-      `the role ${who?.role} may not make the chat's tables; run "plenum migrate -chat" as a role that may, or as a superuser run${statements}`,
-    )
+    requireGrants(await missingGrants(sql, schema))
+    throw error
   }
 }
 
@@ -137,51 +123,13 @@ const statements = (schema: string): string => `
     perform pg_notify('nodejschat', id::text);
   end $$`
 
-/**
- * Throws `SetupError` with the GRANTs that the role lacks for the chat. Returns statements that are not needed but would
- * make it faster.
- */
-async function checkChat(sql: ISql, schema: string): Promise<string[]> {
-  const name = quoteName(schema)
-  const [found] = await sql<
-    {
-      role: string
-      usable: boolean
-      sessions: boolean
-      reads: boolean
-      writes: boolean
-      calls: boolean
-      sequence: string | null
-      indexed: boolean
-    }[]
-  >`
-    select current_user role, has_schema_privilege(${schema}, 'USAGE') usable,
-      has_table_privilege(s.oid, 'SELECT') sessions, has_table_privilege(l.oid, 'SELECT') reads,
-      p.prosecdef or has_table_privilege(l.oid, 'INSERT') writes, has_function_privilege(p.oid, 'EXECUTE') calls,
-      (select q.oid::regclass::text from pg_depend d
-          join pg_attrdef a on a.oid = d.objid and d.classid = 'pg_attrdef'::regclass and a.adrelid = l.oid
-          join pg_class q on q.oid = d.refobjid and d.refclassid = 'pg_class'::regclass and q.relkind = 'S'
-        where case when q.relkind = 'S' then not p.prosecdef and not has_sequence_privilege(q.oid, 'USAGE') end limit 1) sequence,
-      exists (select from pg_index i join pg_attribute a on a.attrelid = l.oid and a.attname = 'room'
-        where i.indrelid = l.oid and i.indkey[0] = a.attnum and i.indpred is null) indexed
-    from pg_class s, pg_class l, pg_proc p
-    where s.relnamespace = to_regnamespace(${name}) and s.relname = 'sessions'
-      and l.relnamespace = s.relnamespace and l.relname = 'log'
-      and p.oid = to_regprocedure(${`${name}.${signature}`})`
-  if (!found)
-    throw new SetupError(`schema ${schema} has not the tables of the chat; run "plenum migrate -chat"`)
-  const role = quoteName(found.role)
-  const grants = [
-    found.usable || `USAGE ON SCHEMA ${name}`,
-    found.sessions || `SELECT ON ${name}.sessions`,
-    found.reads || `SELECT ON ${name}.log`,
-    found.writes || `INSERT ON ${name}.log`,
-    found.calls || `EXECUTE ON FUNCTION ${name}.${signature}`,
-    found.sequence === null || `USAGE ON SEQUENCE ${found.sequence}`,
-  ].flatMap((grant) => (grant === true ? [] : [`GRANT ${grant} TO ${role};`]))
-  if (grants.length > 0)
-    throw new SetupError(`rights on the chat's tables are missing; as their owner run: ${grants.join(' ')}`)
-  return found.indexed ? [] : [`CREATE INDEX CONCURRENTLY ON ${name}.log (room, message_id);`]
+/** Returns statements that are not needed, but would make the chat faster. */
+async function adviseIndex(sql: ISql, schema: string): Promise<string[]> {
+  const log = `${quoteName(schema)}.log`
+  const indexes = await sql`
+    select from pg_index join pg_attribute on attrelid = indrelid and attname = 'room'
+    where indrelid = to_regclass(${log}) and indkey[0] = attnum and indpred is null`
+  return indexes.length > 0 ? [] : [`CREATE INDEX CONCURRENTLY ON ${log} (room, message_id);`]
 }
 
 /** The chat's schema: the nodejschat-compatible tables in their own schema, and one table in ours. */
@@ -204,7 +152,8 @@ export const chatSchema: DoorSchema<ChatConfig> = {
     },
   },
   makeManual: "With -chat it also creates the chat's tables if they do not exist.",
-  check: (sql, { schema }) => checkChat(sql, schema),
+  missingGrants: (sql, { schema }) => missingGrants(sql, schema),
+  check: (sql, { schema }) => adviseIndex(sql, schema),
   trial: (_tx, attempt, { schema }) =>
     attempt(
       `a line of the chat (${schema}.log)`,

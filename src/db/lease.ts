@@ -34,9 +34,20 @@ export async function isOnlyServer(sql: ISql): Promise<boolean> {
   return alone.count > 0
 }
 
-/** Whether any server serves from this database. */
+/** SQL for the locks by which other sessions show a server: one that serves, a standby, or a node. */
+const otherServers = (sql: ISql): PendingQuery<Row[]> => sql`
+  select from ${advisoryLocks(sql)} l where (classid = ${serverLockSpace} or is_lease) and pid <> pg_backend_pid()`
+
+/** Whether any server runs on this database. */
 export async function isServed(sql: ISql): Promise<boolean> {
-  return (await sql`select from ${advisoryLocks(sql)} l where is_lease`).count > 0
+  return (await otherServers(sql)).count > 0
+}
+
+/** Takes the exclusive lease for this session, unless any server runs on this database. Resolves to whether it has it. */
+export async function takeLeaseAlone(sql: ISql): Promise<boolean> {
+  const [lease] = await sql<{ got: boolean }[]>`
+    select pg_try_advisory_lock(${lockSpace}, ${locks.lease}) got where not exists (${otherServers(sql)})`
+  return lease?.got === true
 }
 
 export type LeaseEvents = {
@@ -49,16 +60,19 @@ export type LeaseEvents = {
   lost: () => void
   /** Whether what `gained` has started still suits the database, asked when the lock is back after an outage. */
   isCurrent?: () => Promise<boolean>
+  /** Called whenever the locks were asked for, before anything is served. If it rejects, the lease is not taken. */
+  checkSchema?: () => Promise<void>
   /** Called on every failed attempt to acquire the lease. */
   waits: (reason: string) => void
 }
 
 /**
  * `alone`: this process holds the lease exclusively. `node`: it shares the lease with nodes of the same
- * protocol version (`wire`). `what` names what the lease covers, for messages.
+ * protocol version (`wire`). `bystander`: it serves nothing that needs the lease, and only shows that it runs.
+ * `what` names what the lease covers, for messages.
  */
 export type LeaseHolder =
-  | Readonly<{ type: 'alone'; what: string }>
+  | Readonly<{ type: 'alone' | 'bystander'; what: string }>
   | Readonly<{ type: 'node'; what: string; number: number; wire: number }>
 
 /**
@@ -133,6 +147,8 @@ export class Lease {
     const [session] = await sql<{ pid: number; got: boolean }[]>`
       select pg_backend_pid() pid, ${this.#tryLock} got, pg_advisory_lock_shared(${serverLockSpace}, ${serverNumber})`
     if (!session) return
+    // An upgrade waits for the server's lock, but this process may have been without it.
+    await this.#on.checkSchema?.().catch((error: unknown) => this.#giveBack(error))
     if (session.got) return await this.#acquired(session.pid).catch((error: unknown) => this.#giveBack(error))
     if (holding.type === 'unsure') {
       // After a broken network the server may still keep our own old session, and with it the lock.
@@ -172,7 +188,8 @@ export class Lease {
   get #tryLock(): PendingQuery<Row[]> {
     const sql = this.#sql
     const holder = this.#holder
-    if (holder.type === 'alone') return sql`pg_try_advisory_lock(${lockSpace}, ${locks.lease})`
+    if (holder.type !== 'node')
+      return holder.type === 'alone' ? sql`pg_try_advisory_lock(${lockSpace}, ${locks.lease})` : sql`false`
     const shared = sql`pg_try_advisory_lock_shared(${lockSpace}, ${locks.lease})`
     return sql`${shared} and pg_try_advisory_lock(${nodeLockSpace}, ${holder.number})`
   }

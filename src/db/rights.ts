@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { grantsOnSchema, quoteName, SetupError } from './schema.ts'
+import { quoteName, SetupError } from './schema.ts'
 
 /** Requirements on another program's tables that a door reads or writes. Plenum never alters their schema. */
 export type ForeignTables = Readonly<{
@@ -8,31 +8,24 @@ export type ForeignTables = Readonly<{
   /** Advice for an operator whose database has none of them. */
   alternative: string
   needs: readonly Readonly<{ object: string; privilege: string; columns?: string }>[]
+  /** Tables that only some uses read. Their grants are named only beside others that are missing. */
+  sometimesRead?: readonly string[]
   /** Id columns, whose values clients receive as numbers. */
   ids: readonly (readonly [table: string, column: string])[]
   /** Columns that may be filled from a sequence, which needs its own privilege. */
   serials: readonly (readonly [table: string, column: string])[]
 }>
 
-/** Throws `SetupError` listing missing tables, or missing GRANTs on external tables and on our own. */
-export async function checkRights(sql: ISql, foreign: readonly ForeignTables[]): Promise<void> {
-  const grants: string[] = []
-  for (const tables of foreign) {
-    grants.push(...(await missingGrants(sql, tables)))
-    await checkIds(sql, tables)
-    grants.push(...(await missingOnSequences(sql, tables)))
-  }
-  const [closed] = await sql<{ role: string }[]>`
-    select current_user as role from pg_class
-    where relnamespace = to_regnamespace('plenum') and relkind = 'r'
-      and not (has_table_privilege(oid, 'SELECT') and has_table_privilege(oid, 'INSERT')
-        and has_table_privilege(oid, 'UPDATE') and has_table_privilege(oid, 'DELETE'))`
-  if (closed)
-    throw new SetupError(
-      `rights on Plenum's own tables are missing; as their owner run: ${grantsOnSchema(quoteName(closed.role))}`,
-    )
-  if (grants.length > 0)
-    throw new SetupError(`rights are missing; as the owner of the site's tables run: ${grants.join(' ')}`)
+/** Returns the GRANTs that the role lacks on these tables. Throws `SetupError` if one is missing or unsuitable. */
+export async function missingOnForeign(sql: ISql, tables: ForeignTables): Promise<string[]> {
+  const needed = await missingGrants(sql, tables)
+  await checkIds(sql, tables)
+  needed.push(...(await missingOnSequences(sql, tables)))
+  if (needed.length === 0) return []
+  const closed = await sql<{ object: string; role: string }[]>`
+    select object, current_user as role from unnest(${tables.sometimesRead ?? []}::text[]) object
+    where not has_table_privilege(to_regclass(object), 'SELECT')`
+  return [...needed, ...closed.map(({ object, role }) => `GRANT SELECT ON ${object} TO ${quoteName(role)};`)]
 }
 
 /** Whether the database has none of these tables. */

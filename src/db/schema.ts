@@ -1,4 +1,4 @@
-import type { Sql, TransactionSql } from 'postgres'
+import type { ISql, Sql, TransactionSql } from 'postgres'
 import { codeOf } from './pool.ts'
 
 /** The namespace of Plenum's advisory locks: the first of the two integers that name one ("Plen"). */
@@ -6,9 +6,9 @@ export const lockSpace = 0x506c656e
 
 /**
  * The second integer. `lease` is held by the process that owns the rooms, or by all nodes that share them; `fence` around
- * each write; `stage` by a command that starts its own servers.
+ * each write; `stage` by a command that starts its own servers; `upgrade` by a process that tries to upgrade the tables.
  */
-export const locks = { migration: 0, lease: 1, fence: 2, stage: 4, certificate: 7 } as const
+export const locks = { migration: 0, lease: 1, fence: 2, stage: 4, certificate: 7, upgrade: 8 } as const
 
 /** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3
@@ -214,14 +214,14 @@ export const ownMigrations: Migrations = {
 
 /**
  * The operator must fix something before Plenum can use this database. `message` has the instructions, one
- * alternative per line.
+ * statement or alternative per line.
  */
 export class SetupError extends Error {}
 
 type MigrationOptions = Readonly<{
   /** The last version to apply. */
   upTo?: number
-  /** Limits waiting for a table's lock, and idling. Both hold up the processes that serve meanwhile. */
+  /** Limits waiting for a table's lock, and idling. Both hold up other programs that use the tables. */
   maxWaitMs?: number
   onStep?: (step: number, steps: number) => void
 }>
@@ -236,29 +236,14 @@ export async function migrate(
   ofDoors: readonly Migrations[] = [],
   options: MigrationOptions = {},
 ): Promise<number> {
-  const [who] = await sql<
-    { role: string; database: string; exists: boolean; may_create: boolean; may_use: boolean }[]
-  >`
-    select current_user role, current_database() database, n.oid is not null as exists,
-      has_database_privilege(current_database(), 'CREATE') may_create,
-      coalesce(has_schema_privilege(n.oid, 'USAGE'), false) may_use
-    from (values (1)) one left join pg_namespace n on n.nspname = 'plenum'`
-  if (!who) throw new Error('the database did not say who we are')
-  const role = quoteName(who.role)
-  if (!who.exists && !who.may_create)
-    throw new SetupError(
-      `the role ${who.role} may not create Plenum's schema; as a superuser run one of these:\n  CREATE SCHEMA plenum AUTHORIZATION ${role};\n  GRANT CREATE ON DATABASE ${quoteName(who.database)} TO ${role};`,
-    )
-  if (who.exists && !who.may_use)
-    throw new SetupError(
-      `the role ${who.role} may not use Plenum's schema; as its owner run: ${grantsOnSchema(role)}`,
-    )
+  const { role, toUse } = await rightsOnOwnSchema(sql)
+  requireGrants(toUse)
   try {
     return await sql.begin((tx) => applyMigrations(tx, ofDoors, options))
   } catch (error) {
     if (codeOf(error) !== '42501') throw error
     throw new SetupError(
-      `the role ${who.role} may not write Plenum's schema; run "plenum migrate" as the role that owns it, and then as that role: ${grantsOnSchema(role)}`,
+      `the role ${role} may not write Plenum's schema; run "plenum migrate" as the role that owns it`,
     )
   }
 }
@@ -302,6 +287,13 @@ const tooNew = (version: number, latest: number): SetupError =>
     `schema plenum is at version ${version}, newer than the ${latest} this Plenum knows; run the newer Plenum`,
   )
 
+/** Throws `SetupError` if a newer Plenum has migrated the database. */
+export async function refuseNewerSchema(sql: Sql, ofDoors: readonly Migrations[]): Promise<void> {
+  const latest = Math.max(...[ownMigrations, ...ofDoors].flatMap((steps) => Object.keys(steps).map(Number)))
+  const [{ version }] = await sql<[{ version: number }]>`select max(version) as version from plenum.migration`
+  if (version > latest) throw tooNew(version, latest)
+}
+
 /** Throws `SetupError` unless schema `plenum` has exactly the common and the doors' migrations. */
 export async function requireMigrated(sql: Sql, ofDoors: readonly Migrations[]): Promise<void> {
   const steps = inOrder([ownMigrations, ...ofDoors])
@@ -331,8 +323,46 @@ export function inOrder(migrations: readonly Migrations[]): { version: number; s
     .map((version) => ({ version, statements: migrations.flatMap((steps) => steps[version] ?? []) }))
 }
 
-export function grantsOnSchema(role: string): string {
-  return `GRANT USAGE ON SCHEMA plenum TO ${role}; GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA plenum TO ${role}; ALTER DEFAULT PRIVILEGES IN SCHEMA plenum GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES TO ${role};`
+type OwnRights = Readonly<{
+  role: string
+  /** The statements that the role lacks to make or use the schema. */
+  toUse: string[]
+  /** Those that it lacks to serve from it, which include the others. */
+  toServe: string[]
+}>
+
+export async function rightsOnOwnSchema(sql: ISql): Promise<OwnRights> {
+  const [{ role, owner, mayCreate, mayUse, hasClosedTables }] = await sql<
+    [{ role: string; owner: string | null; mayCreate: boolean; mayUse: boolean; hasClosedTables: boolean }]
+  >`
+    select current_user role, pg_get_userbyid(n.nspowner) as owner,
+      has_database_privilege(current_database(), 'CREATE') "mayCreate",
+      coalesce(has_schema_privilege(n.oid, 'USAGE'), false) "mayUse",
+      exists (select from pg_class where relnamespace = n.oid and relkind = 'r'
+        and not (has_table_privilege(oid, 'SELECT') and has_table_privilege(oid, 'INSERT')
+          and has_table_privilege(oid, 'UPDATE') and has_table_privilege(oid, 'DELETE'))) "hasClosedTables"
+    from (values (1)) one left join pg_namespace n on n.nspname = 'plenum'`
+  if (owner === null) {
+    const creation = mayCreate ? [] : [`CREATE SCHEMA plenum AUTHORIZATION ${quoteName(role)};`]
+    return { role, toUse: creation, toServe: creation }
+  }
+  const grants = grantsOnSchema(role, owner)
+  return { role, toUse: mayUse ? [] : grants, toServe: mayUse && !hasClosedTables ? [] : grants }
+}
+
+function grantsOnSchema(role: string, owner: string): string[] {
+  const to = `TO ${quoteName(role)};`
+  return [
+    `GRANT USAGE ON SCHEMA plenum ${to}`,
+    `GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA plenum ${to}`,
+    `ALTER DEFAULT PRIVILEGES FOR ROLE ${quoteName(owner)} IN SCHEMA plenum GRANT SELECT, INSERT, UPDATE, DELETE ON TABLES ${to}`,
+  ]
+}
+
+/** Throws `SetupError` with these statements, if there are any. */
+export function requireGrants(missing: readonly string[]): void {
+  if (missing.length > 0)
+    throw new SetupError(['rights are missing; as a superuser run:', ...missing].join('\n  '))
 }
 
 /** Quotes an SQL identifier. */

@@ -61,14 +61,18 @@ export type DoorSchema<Config = unknown> = Readonly<{
   noteBackup?(sql: Sql): Promise<void>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
   belongs?(sql: ISql): Promise<boolean>
+  /** The statements that the role lacks for `make` and for what that makes. */
+  missingGrants?(sql: ISql, config: Config): Promise<string[]>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
   make?(sql: Sql, config: Config): Promise<string | null>
   /** A sentence about `make`, for the manual page. */
   makeManual?: string
-  /** Throws `SetupError` if something is missing. Returns optional statements that would make the door faster. */
+  /** Returns optional statements that would make the door faster. */
   check?(sql: ISql, config: Config): Promise<string[]>
   /** A warning if the database's settings expose something that the operator may not intend. */
   exposure?(sql: ISql): Promise<string | null>
+  /** What `plenum check` says for the operator to compare with another program's settings. */
+  notes?(sql: ISql): Promise<string[]>
   /** Warnings for `plenum check` about data or rights that let the server start, and make something fail later. */
   pitfalls?(sql: ISql): Promise<string[]>
   /** Tries to write to the tables outside of schema plenum; it is rolled back. */

@@ -3,7 +3,7 @@ import { type Migrations, outdatedState } from '../db/schema.ts'
 import { weightTables } from './parts/shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
-import { checkSite } from './cli/site-check.ts'
+import { checkSite, noteZone } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
 import {
   actTable,
@@ -62,6 +62,7 @@ import {
   losesAnswers,
   pastSecretPeriods,
   secretPeriodTable,
+  unrecordedSecretPeriods,
   withheldChoice,
 } from './long/secret-period-schema.ts'
 import { postalTables } from './long/secret/postal-schema.ts'
@@ -406,13 +407,14 @@ const migrations: Migrations = {
     taken_at timestamptz not null,
     primary key (meeting_id, member_id)
   )`,
-  // Only 0.9.0 uses it, whose nodes serve on while an upgrade replaces them. The next release can drop it.
   179: 'alter table plenum.poll add awaits_sleepers boolean not null default true',
-  181: withoutSecretsInFiles,
+  181: unrecordedSecretPeriods,
   // A count that is entered already keeps its rule: after a restore, tellers who have signed its tally accept no other.
   182: `
   -- Up to this many envelopes are encrypted into the box, however many of their papers are valid.
   alter table plenum.postal_count add encrypts_up_to integer not null default 0`,
+  184: withoutSecretsInFiles,
+  185: 'alter table plenum.poll drop awaits_sleepers',
 }
 
 const site: ForeignTables = {
@@ -430,6 +432,7 @@ const site: ForeignTables = {
     { object: 'membership_membermeetingkey', privilege: 'UPDATE', columns: 'allowrejoin' },
     { object: 'membership_meetingmessagelog', privilege: 'INSERT' },
   ],
+  sometimesRead: ['membership_meeting_members'],
   ids: [
     ['membership_meeting', 'id'],
     ['membership_member', 'user_id'],
@@ -532,4 +535,5 @@ export const meetingSchema: DoorSchema = {
   unfinished: async (tx, since) => await (await import('./long/restored.ts')).describeUnfinished(tx, since),
   resume: async (tx, since) => await (await import('./long/restored.ts')).resumeVotes(tx, since),
   pitfalls: checkSite,
+  notes: noteZone,
 }

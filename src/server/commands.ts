@@ -16,23 +16,23 @@ import { doors } from '../doors.ts'
 import { describeAddress, findListenProblem } from '../edge/network/listen.ts'
 import { type Brand, describeBrand } from '../edge/branding/brand.ts'
 import { checkHome } from '../edge/http/home.ts'
-import type { Log } from '../edge/log/log.ts'
 import { inTime } from '../edge/process/in-time.ts'
 import type { Certificate } from '../edge/network/tls.ts'
 import type { DoorCommand, Outcome } from '../hub/door.ts'
 import {
-  checkDoors,
   checkTables,
   findExposures,
   findPitfalls,
   makeTables,
+  readNotes,
   requireDoorsMigrated,
+  requireRights,
   tryDoors,
   refuseWrongDatabase,
   withoutAbsent,
 } from './setup.ts'
 import { describeCopy } from './restored.ts'
-import { isBehind, migrateDoors } from './upgrade.ts'
+import { isBehind, migrateDoors, type UpgradeDeps } from './upgrade.ts'
 
 /** Longer than the limits of a statement and of a connection, whose errors say more. */
 const probeTimeoutMs = 30_000
@@ -65,7 +65,12 @@ export async function withDatabase<T>(
  * Runs a door's command. It is tried on any version of the schema, because most work between an upgrade and the restart.
  * If it misses something there, the error says to migrate.
  */
-export async function runCommand(config: Config, command: DoorCommand, input: unknown): Promise<Outcome> {
+export async function runCommand(
+  config: Config,
+  command: DoorCommand,
+  input: unknown,
+  upgrade: UpgradeDeps = {},
+): Promise<Outcome> {
   const { commandsOfDoors } = await import('../door-commands.ts')
   const owner = commandsOfDoors.find(({ commands }) => commands?.includes(command))
   const door = doors.find(({ name }) => name === owner?.door)
@@ -73,7 +78,7 @@ export async function runCommand(config: Config, command: DoorCommand, input: un
     try {
       return await command.run(sql, input, {
         config: door && config.doors[door.name],
-        migrate: () => migrateDoors(sql, config),
+        migrate: () => migrateDoors(sql, config, upgrade),
       })
     } catch (error) {
       if (/^(?:3F000|42(?!501)...)$/.test(codeOf(error) ?? '')) await requireDoorsMigrated(sql)
@@ -83,9 +88,9 @@ export async function runCommand(config: Config, command: DoorCommand, input: un
 }
 
 /** `plenum migrate`: brings schema plenum up to date, and creates the doors' requested tables if they are missing. */
-export async function runMigrate(config: Config, log: Log): Promise<Outcome> {
+export async function runMigrate(config: Config, upgrade: UpgradeDeps): Promise<Outcome> {
   const { steps, made } = await withDatabase(config, async (sql) => ({
-    steps: await migrateDoors(sql, config, log),
+    steps: await migrateDoors(sql, config, upgrade),
     made: await makeTables(sql, config),
   }))
   const text =
@@ -105,7 +110,7 @@ export async function runCheck(
     doubts,
     version,
   }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[]; version: string },
-  log: Log,
+  upgrade: UpgradeDeps,
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
@@ -118,14 +123,15 @@ export async function runCheck(
       text: 'the settings can be read; the rest is not checked while an older version serves from this database',
       ok: true,
     }
-  const { advice, exposures, copyWarning, hidesStatus, outside } = config.database
+  const { advice, exposures, doorNotes, copyWarning, hidesStatus, outside } = config.database
     ? await withDatabase(config, async (sql) => ({
-        ...(await checkDatabase(sql, config, log)),
+        ...(await checkDatabase(sql, config, upgrade)),
         outside: await checkOutside(config, sql),
       }))
     : {
         advice: [],
         exposures: [],
+        doorNotes: [],
         copyWarning: null,
         hidesStatus: false,
         outside: await checkOutside(config, null),
@@ -143,6 +149,7 @@ export async function runCheck(
     ...(domain ? [domain.text] : []),
     ...seen.notes,
     ...outside,
+    ...doorNotes,
     ...noteOrigins(config, certificate),
   ]
     .map((note) => `\n${note}`)
@@ -188,19 +195,26 @@ function describeVerdict({ database }: Config, copyWarning: string | null): stri
 async function checkDatabase(
   sql: Sql,
   asked: Config,
-  log: Log,
-): Promise<{ advice: string[]; exposures: string[]; copyWarning: string | null; hidesStatus: boolean }> {
+  upgrade: UpgradeDeps,
+): Promise<{
+  advice: string[]
+  exposures: string[]
+  doorNotes: string[]
+  copyWarning: string | null
+  hidesStatus: boolean
+}> {
   await probe('whether the database can be written', checkWritable(sql))
   await probe("the database's tables", refuseWrongDatabase(sql, asked))
+  await probe("the role's rights", requireRights(sql, asked))
   // A migration takes as long as the data needs.
-  await migrateDoors(sql, asked, log)
+  await migrateDoors(sql, asked, upgrade)
   const { config, reasons } = await probe("the database's tables", withoutAbsent(sql, asked))
-  await probe("the role's rights", checkDoors(sql, config))
   await probe('making tables', makeTables(sql, config))
   const advice = await probe("the tables' columns", checkTables(sql, config))
   await probe('trial writes', tryDoors(sql, config))
   return {
     advice,
+    doorNotes: await readNotes(sql, config),
     hidesStatus: servedDoors(config).some(({ door }) => door.hidesStatus),
     copyWarning: (await isCopy(sql)) ? await describeCopy(sql) : null,
     exposures: [

@@ -158,6 +158,7 @@ export class RunningNode {
       log: this.log,
       database: this.#database,
       beforeMigration: (logProgress) => deps.backups.beforeMigration(logProgress),
+      onFatal: deps.onFatal,
       self: {
         figures: () => ({ version, connections: this.#connectionLimits.connections }),
         // Without -bus, export no cluster metrics: an alert would mistake them for a lost bus.

@@ -3,6 +3,7 @@ import { SetupError } from '../db/schema.ts'
 import { ListenError } from '../edge/network/listen.ts'
 import type { DoorCommand, Files, Outcome } from '../hub/door.ts'
 import type { Invocation } from './settings/config.ts'
+import type { UpgradeDeps } from './upgrade.ts'
 
 export const usageStatus = 2
 
@@ -21,10 +22,10 @@ export type Result = Readonly<{
 export type OneShot = Extract<Invocation, { command: 'local' | DoorCommand }>
 
 /** Runs a door's command. It prints nothing and does not exit, so any process can call it. */
-export async function runOneShot(invocation: OneShot, files: Files): Promise<Result> {
+export async function runOneShot(invocation: OneShot, files: Files, upgrade?: UpgradeDeps): Promise<Result> {
   if (invocation.command !== 'local') {
     const { runCommand } = await import('./commands.ts')
-    return resultOf(await runCommand(invocation.config, invocation.command, invocation.input))
+    return resultOf(await runCommand(invocation.config, invocation.command, invocation.input, upgrade))
   }
   const { command, input } = invocation.local
   const { text, status } = await command.run(input, files)

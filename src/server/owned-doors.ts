@@ -1,12 +1,14 @@
 import { type Cluster, type Membership, type NodeSelf, openCluster, type ServedDatabase } from './cluster.ts'
 import type { Config } from './settings/config.ts'
 import { Lease, type LeaseHolder } from '../db/lease.ts'
+import { refuseNewerSchema, SetupError } from '../db/schema.ts'
 import { mainDoor } from '../doors.ts'
 import type { Log } from '../edge/log/log.ts'
 import { allOrNone } from '../hub/all-or-none.ts'
 import type { LoadedDoor, DoorHub, Node } from '../hub/door.ts'
 import { wire } from '../hub/nodes/messages.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
+import { doorMigrations } from './upgrade.ts'
 
 /** An enabled door, with its config and the node's services. */
 export type ServedDoor = Readonly<{ door: LoadedDoor; config: unknown; node: Node }>
@@ -21,13 +23,14 @@ type Deps = Readonly<{
   hubs: Map<string, DoorHub>
   /** This process's cluster identity; null without -bus. */
   member: Membership | null
+  onFatal: (error: Error) => void
 }>
 
 /** Doors whose rooms each have a single owner. This process serves them while it holds their lease. */
 export class OwnedDoors {
   readonly #served: readonly ServedDoor[]
   readonly #deps: Deps
-  readonly #lease: Lease | null
+  readonly #lease: Lease
   #cluster: Cluster | null = null
   /** The last logged reason for not serving them. */
   #told = ''
@@ -39,22 +42,25 @@ export class OwnedDoors {
       gained: (epoch: string) => this.#open(epoch),
       lost: () => this.#lost(),
       isCurrent: async () => (await this.#cluster?.isCurrent()) ?? true,
+      checkSchema: () => this.#checkSchema(),
       waits: (reason: string) => this.#waits(reason),
     }
-    const { member, database } = deps
+    this.#lease = new Lease(deps.database.control, events, this.#holder)
+  }
+
+  get #holder(): LeaseHolder {
+    const { member } = this.#deps
     const what = mainDoor.title
-    const holder: LeaseHolder = member
-      ? { type: 'node', what, number: member.number, wire }
-      : { type: 'alone', what }
     // Without such doors, holding the lease would only keep another process from serving them.
-    this.#lease = served.length === 0 ? null : new Lease(database.control, events, holder)
+    if (this.#served.length === 0) return { type: 'bystander', what }
+    return member ? { type: 'node', what, number: member.number, wire } : { type: 'alone', what }
   }
 
   /** Why they are not served here; null while they are. */
   get waitsFor(): string | null {
     const [first] = this.#served
     if (!first || this.#deps.hubs.has(first.door.name)) return null
-    return this.#lease?.waitsFor ?? `${first.door.title} are being read`
+    return this.#lease.waitsFor ?? `${first.door.title} are being read`
   }
 
   /**
@@ -68,14 +74,24 @@ export class OwnedDoors {
   /** Releases the lease. The hubs must already be drained. */
   async close(): Promise<void> {
     await this.#cluster?.close()
-    await this.#lease?.close()
+    await this.#lease.close()
+  }
+
+  /** Ends this process if a newer version has upgraded the tables while it was cut off. */
+  async #checkSchema(): Promise<void> {
+    try {
+      await refuseNewerSchema(this.#deps.database.control, doorMigrations())
+    } catch (error) {
+      if (error instanceof SetupError) this.#deps.onFatal(error)
+      throw error
+    }
   }
 
   async #open(epoch: string): Promise<void> {
     const { member, hubs } = this.#deps
     if (member) this.#cluster ??= await openCluster(member, this.#deps)
     const nodes = this.#cluster?.nodes ?? null
-    const ownership = { epoch, onFenced: () => this.#lease?.fenced(epoch), nodes }
+    const ownership = { epoch, onFenced: () => this.#lease.fenced(epoch), nodes }
     const opened = await allOrNone(async (keep) => {
       const opened: (readonly [string, DoorHub])[] = []
       for (const { door, config, node } of this.#served)
@@ -100,6 +116,7 @@ export class OwnedDoors {
   }
 
   #waits(reason: string): void {
+    if (this.#served.length === 0) return
     if (reason !== this.#told) this.#deps.log({ level: 'warn', event: 'waiting', reason })
     this.#told = reason
   }

@@ -10,10 +10,17 @@ import type { Door, DoorHub } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
-import { checkDoors, checkTables, makeTables, refuseWrongDatabase, withoutAbsent } from './setup.ts'
+import { checkTables, makeTables, refuseWrongDatabase, requireRights, withoutAbsent } from './setup.ts'
 import { migrateDoors } from './upgrade.ts'
 
 const retryMs = 1000
+/** How often an upgrade looks whether the older servers have stopped. Members wait that long. */
+const olderPollMs = 100
+/** By this time after an outage, a server that still runs has taken its locks again. */
+const relockMs = 3000
+
+const waitsForOlder =
+  'the tables need an upgrade, which begins once the older Plenum has stopped, with its standbys and other nodes'
 
 export type ServingDeps = Readonly<{
   config: Config
@@ -23,6 +30,7 @@ export type ServingDeps = Readonly<{
   database: ServedDatabase | null
   self: NodeSelf
   beforeMigration: (logProgress: Log) => Promise<void>
+  onFatal: (error: Error) => void
 }>
 
 /**
@@ -42,11 +50,16 @@ export class Serving {
   #waitsFor = 'the database has not answered yet'
   #isSetUp = false
   #isUpgrading = false
-  #stopping = false
+  #hasSeenOlder = false
+  readonly #stopped = new AbortController()
 
   constructor(doors: readonly ServedDoor[], deps: ServingDeps) {
     this.#doors = doors
     this.#deps = deps
+  }
+
+  get #stopping(): boolean {
+    return this.#stopped.signal.aborted
   }
 
   /** Whether the database has responded and has the required tables. */
@@ -109,7 +122,7 @@ export class Serving {
 
   /** Resolves once the database is fully set up and the doors are served as far as possible. Throws `SetupError`. */
   async prepare(): Promise<void> {
-    const { log, database } = this.#deps
+    const { database } = this.#deps
     for (const served of this.#doors) await this.#openPlain(served)
     // Warm up each door's pool while the tables are checked.
     for (const { door, node } of this.#doors)
@@ -118,9 +131,7 @@ export class Serving {
       try {
         await checkServerVersion(database.control)
         await refuseSharedSessions(database.control, database.openOne)
-        await this.#deps.beforeMigration(this.#logProgress)
-        // A stop ends that backup, and nothing is migrated without it.
-        if (this.#stopping) return
+        if (this.#hasSeenOlder) await wait(relockMs, undefined, { signal: this.#stopped.signal })
         await this.#setUp(database)
         for (const served of this.#doors) await this.#openShared(served)
         this.#owned = new OwnedDoors(this.#doors.filter(hasOwners), {
@@ -131,13 +142,12 @@ export class Serving {
         })
         return
       } catch (error) {
+        if (this.#stopping) return
         if (!isUnavailable(error)) throw withAdvice(error, database.options)
         const what = this.#isUpgrading
           ? 'the upgrade of the tables is tried again'
           : 'the database does not answer'
-        const reason = `${what}: ${describeError(error)}`
-        if (reason !== this.#waitsFor) log({ level: 'warn', event: 'waiting', reason })
-        this.#waitsFor = reason
+        this.#waitFor(`${what}: ${describeError(error)}`)
         await wait(retryMs)
       }
     }
@@ -150,7 +160,7 @@ export class Serving {
 
   /** Stops accepting new clients. */
   stop(): void {
-    this.#stopping = true
+    this.#stopped.abort()
   }
 
   /** Finishes in-flight work, then closes all connections. */
@@ -167,6 +177,12 @@ export class Serving {
     ])
   }
 
+  /** Logs each reason once in a row. */
+  #waitFor(reason: string): void {
+    if (reason !== this.#waitsFor) this.#deps.log({ level: 'warn', event: 'waiting', reason })
+    this.#waitsFor = reason
+  }
+
   readonly #logProgress: Log = (entry) => {
     this.#isUpgrading = true
     if (entry.event === 'migrating') this.#waitsFor = entry.reason
@@ -176,11 +192,24 @@ export class Serving {
   async #setUp({ control }: ServedDatabase): Promise<void> {
     const { log } = this.#deps
     await refuseWrongDatabase(control, this.#deps.config)
-    const steps = await migrateDoors(control, this.#deps.config, this.#logProgress)
+    await requireRights(control, this.#deps.config)
+    const { signal } = this.#stopped
+    const steps = await migrateDoors(control, this.#deps.config, {
+      log: this.#logProgress,
+      backUp: async () => {
+        await this.#deps.beforeMigration(this.#logProgress)
+        // A stop ends that backup, and nothing is migrated without it.
+        signal.throwIfAborted()
+      },
+      waitForOlder: async () => {
+        this.#hasSeenOlder = true
+        this.#waitFor(waitsForOlder)
+        await wait(olderPollMs, undefined, { signal })
+      },
+    })
     this.#isUpgrading = false
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })
     const { config, reasons } = await withoutAbsent(control, this.#deps.config)
-    await checkDoors(control, config)
     await makeTables(control, config)
     for (const statement of await checkTables(control, config))
       log({ level: 'warn', event: 'indexRecommended', statement })

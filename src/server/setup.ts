@@ -1,22 +1,19 @@
 import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
 import { findBrokenDumps } from './dump-rights.ts'
-import { checkRights, lacksAll } from '../db/rights.ts'
-import { requireMigrated } from '../db/schema.ts'
+import { lacksAll, missingOnForeign } from '../db/rights.ts'
+import { requireGrants, requireMigrated, rightsOnOwnSchema } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'
-import { doors } from '../doors.ts'
+import { doorMigrations } from './upgrade.ts'
 
 /** Throws `SetupError` unless schema plenum is up to date, for all doors. */
 export async function requireDoorsMigrated(sql: Sql): Promise<void> {
-  await requireMigrated(
-    sql,
-    doors.map(({ schema }) => schema.migrations),
-  )
+  await requireMigrated(sql, doorMigrations())
 }
 
 /**
  * Turns off the doors whose program has no table in this database, and says why. If no door would be left, the
- * database is the wrong one: they stay on, and `checkDoors` throws.
+ * database is the wrong one: they stay on, and `refuseWrongDatabase` throws.
  */
 export async function withoutAbsent(
   sql: Sql,
@@ -43,15 +40,18 @@ export async function refuseWrongDatabase(sql: Sql, config: Config): Promise<voi
   // A door that belongs only to some databases stands on the tables of another door.
   const schemas = servedDoors(config).flatMap(({ door }) => (door.schema.belongs ? [] : door.schema))
   for (const { foreign } of schemas) if (!foreign || !(await lacksAll(sql, foreign))) return
-  if (schemas.length > 0) await checkDoors(sql, config)
+  for (const { foreign } of schemas) if (foreign) await missingOnForeign(sql, foreign)
 }
 
-/** Throws `SetupError` listing the privileges that the role lacks on external tables and on our own. */
-export async function checkDoors(sql: Sql, config: Config): Promise<void> {
-  await checkRights(
-    sql,
-    servedDoors(config).flatMap(({ door }) => door.schema.foreign ?? []),
-  )
+/** Throws `SetupError` with all the statements that the role lacks. It needs no migration, so call it before them. */
+export async function requireRights(sql: Sql, config: Config): Promise<void> {
+  const missing = [...(await rightsOnOwnSchema(sql)).toServe]
+  for (const { door, config: own } of servedDoors(config)) {
+    const { foreign } = door.schema
+    if (foreign && !(await lacksAll(sql, foreign))) missing.push(...(await missingOnForeign(sql, foreign)))
+    missing.push(...((await door.schema.missingGrants?.(sql, own)) ?? []))
+  }
+  requireGrants(missing)
 }
 
 /** Creates missing tables outside schema plenum. Returns descriptions of what was created. */
@@ -62,7 +62,7 @@ export async function makeTables(sql: Sql, config: Config): Promise<string[]> {
   return made.filter((words) => words !== '')
 }
 
-/** Throws `SetupError` if a door's tables are unsuitable. Returns statements recommended for performance. */
+/** Returns statements recommended for performance. */
 export async function checkTables(sql: Sql, config: Config): Promise<string[]> {
   const advice: string[] = []
   for (const { door, config: own } of servedDoors(config))
@@ -82,6 +82,12 @@ export async function findPitfalls(sql: Sql, config: Config): Promise<string[]> 
   const found = await findBrokenDumps(sql)
   for (const schema of schemas) found.push(...((await schema.pitfalls?.(sql)) ?? []))
   return found
+}
+
+/** Returns what the operator should compare with other programs' settings. */
+export async function readNotes(sql: Sql, config: Config): Promise<string[]> {
+  const notes = servedDoors(config).map(async ({ door }) => (await door.schema.notes?.(sql)) ?? [])
+  return (await Promise.all(notes)).flat()
 }
 
 /** Tries the doors' writes in a transaction that is rolled back. Throws `SetupError`. */

@@ -636,15 +636,13 @@ suite('tables', () => {
       grant usage, create on schema plenum to ${role};
       grant select, insert, update, delete on all tables in schema plenum, public to ${role};
       revoke execute on all functions in schema chat from public`)
-    for (const wanted of [
-      /GRANT USAGE ON SCHEMA "chat"/,
-      /GRANT SELECT ON "chat".sessions .*GRANT USAGE ON SEQUENCE/,
-    ]) {
-      const { code, stderr } = await check(url, 'chat')
-      assert.equal(code, 1)
-      assert.match(stderr, wanted)
-      await own.sql.unsafe(/run: (.*)/.exec(stderr)?.[1] ?? '')
-    }
+    const { code, stderr } = await check(url, 'chat')
+    assert.equal(code, 1)
+    assert.match(
+      stderr,
+      /GRANT USAGE ON SCHEMA "chat" .*\n +GRANT SELECT ON "chat".sessions [^]*GRANT USAGE ON SEQUENCE/,
+    )
+    await own.sql.unsafe(/run:(.*)/s.exec(stderr)?.[1] ?? '')
     const checked = await check(url, 'chat')
     assert.equal(checked.code, 0, checked.stderr)
     const server = await startPlenum({ database: url, flags: ['-chat'] })

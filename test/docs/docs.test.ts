@@ -203,15 +203,15 @@ test('a role that does not own the schema is told which privileges it lacks, and
   )
   assert.equal((await runPlenum(['migrate', '-dburl', own.url])).code, 0)
   await own.sql.unsafe(grants)
-  assert.match((await check()).stderr, /as its owner run: GRANT USAGE ON SCHEMA plenum TO/)
+  assert.match((await check()).stderr, /run:\n +GRANT USAGE ON SCHEMA plenum TO/)
   await own.sql.unsafe(further)
   const checked = await check()
   assert.equal(checked.code, 0, checked.stderr)
 
   await own.sql.unsafe(`revoke insert on plenum.command from ${role}`)
   const { stderr } = await check()
-  assert.match(stderr, /rights on Plenum's own tables are missing/)
-  await own.sql.unsafe(/run: (.*)/.exec(stderr)?.[1] ?? '')
+  assert.match(stderr, /^ +GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA plenum/m)
+  await own.sql.unsafe(/run:(.*)/s.exec(stderr)?.[1] ?? '')
   assert.equal((await check()).code, 0)
   await own.sql.unsafe(`revoke usage on schema plenum from ${role}`)
   // A table from a later version.

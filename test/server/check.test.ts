@@ -91,6 +91,13 @@ test('check finds a roll that cannot be read and a key that cannot be used, and 
   assert.deepEqual(left.flat(), [coming.id, closed.id, closed.id])
 })
 
+test("check names the zone in which the site's log shows its times", async (t) => {
+  const { db, own } = await install(t)
+  await db.sql.unsafe(`alter database ${db.name} set timezone = 'Pacific/Apia'`)
+  assert.match((await check(own.url)).stdout, /log shows its times in Pacific\/Apia: .*PLENUM_TIMEZONE/)
+  assert.match((await check(own.url, '-timezone', 'Europe/Paris')).stdout, /times in Europe\/Paris/)
+})
+
 test('a server that says that it is PostgreSQL 13 is refused by name', async (t) => {
   const db = await createDatabase({ isNew: true })
   t.after(() => db.drop())

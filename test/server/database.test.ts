@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { freePort } from '../../demo/port.ts'
 import type { Postgres } from '../support/postgres.ts'
-import { administrator, createCluster } from '../support/database.ts'
+import { administrator, createDatabase, createCluster } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { answerTo, disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'
@@ -402,20 +402,26 @@ suite('database', { concurrency: 4 }, () => {
   suite(
     "a role that is not the owner can serve with the privileges that the server's messages ask for",
     () => {
-      for (const choice of ['first', 'second'] as const)
-        test(`the ${choice} suggested way to create the schema`, async (t) => {
-          const fixture = await openServerFixture(t)
-          const role = await createRole(t, fixture.db)
-          const named = await walk(fixture.db, role, choice)
-          assert.ok(named.length > 0)
-          await assertServes(fixture, role)
-        })
+      test('a role that may only log in', async (t) => {
+        const fixture = await openServerFixture(t, {}, createDatabase({ isNew: true }))
+        const role = await createRole(t, fixture.db)
+        const named = await followAdvice(fixture.db, role, '-chat')
+        assert.deepEqual(
+          named.filter((statement) => !/ ON membership_(?!meeting_members)/.test(statement)),
+          [
+            `CREATE SCHEMA plenum AUTHORIZATION "${role.name}";`,
+            `GRANT SELECT ON membership_meeting_members TO "${role.name}";`,
+            `CREATE SCHEMA "chat" AUTHORIZATION "${role.name}";`,
+          ],
+        )
+        await assertServes(fixture, role)
+      })
 
       test('a schema that the owner has migrated', async (t) => {
         const fixture = await openServerFixture(t)
         assert.equal((await runPlenum(['migrate', '-dburl', fixture.db.url])).code, 0)
         const role = await createRole(t, fixture.db)
-        await walk(fixture.db, role, 'first')
+        await followAdvice(fixture.db, role)
         await assertServes(fixture, role)
       })
 
@@ -427,7 +433,7 @@ suite('database', { concurrency: 4 }, () => {
         alter table membership_meetingmessagelog
           alter column id set default nextval('membership_meetingmessagelog_id_seq')`)
         const role = await createRole(t, fixture.db)
-        await walk(fixture.db, role, 'first')
+        await followAdvice(fixture.db, role)
         await assertServes(fixture, role)
       })
     },
@@ -449,23 +455,20 @@ async function createRole(t: TestContext, db: Database): Promise<{ name: string;
   return { name, url: urlFor(db.url, { user: name, password: 'walker' }) }
 }
 
-/** Follows the advice of `check` until nothing is missing. Returns the items that it named. */
-async function walk(db: Database, role: { url: string }, choice: 'first' | 'second'): Promise<string[]> {
-  const named: string[] = []
-  for (let round = 1; round <= 5; round++) {
-    const { code, stderr } = await runPlenum(['check', '-origin', '*', '-dburl', role.url])
-    if (code === 0) return named
-    assert.equal(code, 1)
-    const statements = stderr.match(/(?:CREATE|GRANT|ALTER) [^;]+/g) ?? []
-    // Each alternative is on its own line.
-    const isChoice = stderr.includes('run one of these:')
-    assert.equal(stderr.split('\n').length, isChoice ? 1 + statements.length : 1, stderr)
-    const chosen = isChoice ? statements.slice(choice === 'first' ? 0 : -1).slice(0, 1) : statements
-    assert.ok(chosen.length > 0, `no statement in: ${stderr}`)
-    for (const statement of chosen) await db.sql.unsafe(statement)
-    named.push(...chosen)
+/** Runs the statements that one `check` prints, after which nothing may be missing. Returns them. */
+async function followAdvice(db: Database, role: { url: string }, ...flags: string[]): Promise<string[]> {
+  const check = () => runPlenum(['check', '-origin', '*', '-dburl', role.url, ...flags])
+  const { code, stderr } = await check()
+  assert.equal(code, 1)
+  const [first, ...statements] = stderr.split('\n').map((line) => line.trim())
+  assert.equal(first, 'plenum: rights are missing; as a superuser run:')
+  for (const statement of statements) {
+    assert.match(statement, /^(?:CREATE|GRANT|ALTER) [^;]+;$/)
+    await db.sql.unsafe(statement)
   }
-  throw new Error(`still not enough: ${named.join('; ')}`)
+  const again = await check()
+  assert.equal(again.code, 0, again.stderr)
+  return statements
 }
 
 /** Serves a meeting as this role from opening to close, exercising every write. */

@@ -143,7 +143,7 @@ test('a server that is stopped right after a count leaves no answers in its fold
   await club.start(flags)
 })
 
-test('a vote leaves no backups although an older node, which records no periods, has opened or counted it', async () => {
+test('a vote leaves no backups after an upgrade although a node that recorded no periods had opened or counted it', async () => {
   const unanswered = await onlyTotals()
   const before = await sendOne()
   const [counted, whole, running] = [await onlyTotals(), await onlyTotals(), await onlyTotals()]
@@ -164,6 +164,7 @@ test('a vote leaves no backups although an older node, which records no periods,
   // The server makes its own key only at the opening.
   await sql`update plenum.long_vote set planned_at = now() - interval '1 week' where meeting_id = ${secret.id}`
   await sql`delete from plenum.secret_period where vote_id in ${sql([whole.id, running.id, secret.id])}`
+  await sql`delete from plenum.migration where version = 181`
 
   await club.start(flags)
   await eventually('what the older node has counted is gone', isForgotten(counted))

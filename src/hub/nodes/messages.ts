@@ -5,7 +5,7 @@ import { tryJson } from '../../edge/text/json.ts'
  * The version of the inter-node protocol: the messages below and the doors' serialized data. Increment it on
  * every incompatible change. New nodes then wait until the last old one has stopped (`Lease`).
  */
-export const wire = 5
+export const wire = 6
 
 /** A direct message from one node to another about a room. */
 export type DirectMessage =

@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import { quoteName } from '../../db/schema.ts'
+import { isBesideSite } from '../../secretariat/handles.ts'
 import { findShiftedTimes } from '../store/zone-data.ts'
 
 /** The most keys that a warning lists. */
@@ -11,6 +12,15 @@ export async function checkSite(sql: ISql): Promise<string[]> {
     ...(await findUnreadableRolls(sql)),
     ...(await findUnusableKeys(sql)),
     ...(await findDifferingZones(sql)),
+  ]
+}
+
+/** The site shows its log in its own zone, which Plenum cannot read. */
+export async function noteZone(sql: ISql): Promise<string[]> {
+  if (!(await isBesideSite(sql))) return []
+  const [{ zone }] = await sql<[{ zone: string }]>`select current_setting('timezone') as zone`
+  return [
+    `the meetings' log shows its times in ${zone}: if the site's TIME_ZONE is another, set -timezone (PLENUM_TIMEZONE) to that`,
   ]
 }
 

@@ -33,7 +33,6 @@ import {
 } from './phases.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
 import { recordProviderOutage } from './provider-outage.ts'
-import { completeSecretPeriods } from './secret-period.ts'
 import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
 import { unwatched, watchTellers } from './secret/watch.ts'
@@ -119,7 +118,6 @@ export class VoteClock {
       if (!look.isOwn) return
       const isDown = await this.#isDown(look)
       if (!isDown) await this.#showLife(look)
-      if (!isDown && this.#isAfresh) await this.#retry(() => completeSecretPeriods(this.#deps.sql))
       if (look.isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
       this.#isAfresh = isDown
       for (const one of look.due) if (!isDown || !followsDeadline(one)) this.#begin(one)

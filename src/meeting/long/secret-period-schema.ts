@@ -25,6 +25,26 @@ export const pastSecretPeriods = `
   where phase in ('counted', 'over') and (e.meeting_id is not null or (terms ->> 'names' = 'totals' and opened_at is not null))
   on conflict do nothing`
 
+/**
+ * A node of 0.9.0 could open or count a vote beside newer ones, without recording that. The earliest and the latest possible
+ * time then stand for the true ones.
+ */
+export const unrecordedSecretPeriods = `
+  do $$ begin
+    -- Another database may lack membership_meeting.
+    if not exists (select from plenum.long_vote) then return; end if;
+    insert into plenum.secret_period (vote_id, since)
+    select meeting_id, coalesce(case when e.statement is null then opened_at else least(planned_at, opened_at) end, now())
+    from plenum.long_vote l left join plenum.election e using (meeting_id)
+    where e.uuid is not null
+      or (terms ->> 'names' = 'totals' and exists (select from plenum.written_vote where meeting_id = l.meeting_id))
+    on conflict do nothing;
+    update plenum.secret_period set are_answers_lost = false,
+      until = coalesce((select min(made_at) from plenum.minutes where meeting_id = vote_id), now())
+    from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
+    where vote_id = l.meeting_id and secret_period.until is null and (l.phase in ('counted', 'over') or m.state > 1);
+  end $$`
+
 /** SQL for the choices of row `t` in a download. */
 export const withheldChoice = `
   case when t.meeting_id not in (select meeting_id from plenum.long_vote where terms ->> 'names' = 'totals') then t.choice end`

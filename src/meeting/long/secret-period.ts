@@ -3,7 +3,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { lockSpace, locks } from '../../db/schema.ts'
 import type { SecretPeriod } from '../../hub/door.ts'
-import { codeOf } from '../store/states.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
 
 /** A backup takes its time and its snapshot under this lock. So it sees a transaction exactly if its time is the later one. */
@@ -23,27 +22,6 @@ export async function endSecretPeriod(tx: ISql, meeting: number): Promise<void> 
   if (running.count === 0) return
   await tx`select ${betweenBackups(tx)}`
   await tx`update plenum.secret_period set until = clock_timestamp(), are_answers_lost = false where vote_id = ${meeting}`
-}
-
-/**
- * Adds the beginnings and ends that the votes have and their periods lack. While an upgrade replaces the nodes, an older one
- * can open or count a vote without recording it. The earliest and the latest possible time then stand for the true ones.
- */
-export async function completeSecretPeriods(sql: ISql): Promise<void> {
-  await sql`
-    insert into plenum.secret_period (vote_id, since)
-    select meeting_id, coalesce(case when e.statement is null then opened_at else least(planned_at, opened_at) end, now())
-    from plenum.long_vote l left join plenum.election e using (meeting_id)
-    where not exists (select from plenum.secret_period where vote_id = l.meeting_id)
-      and (e.uuid is not null
-        or (terms ->> 'names' = 'totals' and exists (select from plenum.written_vote where meeting_id = l.meeting_id)))
-    on conflict do nothing`
-  await sql`
-    update plenum.secret_period set are_answers_lost = false,
-      until = coalesce((select min(made_at) from plenum.minutes where meeting_id = vote_id), now())
-    from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
-    where vote_id = l.meeting_id and secret_period.until is null
-      and (l.phase in ${phasesWith(sql, 'isCounted')} or m.state > ${codeOf('open')})`
 }
 
 export async function readSecretPeriods(sql: ISql): Promise<SecretPeriod[]> {

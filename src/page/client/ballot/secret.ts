@@ -1,4 +1,5 @@
 import { useEffect, useReducer, useState } from 'preact/hooks'
+import { serverPrefix } from '../kit/prefix.ts'
 import { steadyNow } from '../kit/clock.ts'
 import { loadPart } from '../kit/part.ts'
 import { pagePath } from '../live/addresses.ts'
@@ -68,7 +69,7 @@ export const rootAddress = (poll: number): string => `${pagePath}/roots/${poll}`
 export const bltAddress = (poll: number): string => `${pagePath}/ballots/${poll}.blt`
 
 /** The address to which ballots are posted. */
-export const urnAddress = (poll: number): string => `${pagePath.replace(/\/meeting\/.*$/, '')}/ballot/${poll}`
+export const urnAddress = (poll: number): string => `${serverPrefix() ?? ''}/ballot/${poll}`
 
 /** Whether browser storage is unavailable, so that a reload would lose the paper. */
 export function storesNothing(): boolean {

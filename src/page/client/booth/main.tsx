@@ -1,4 +1,5 @@
 import { render } from 'preact'
+import { socketAddress } from '../kit/prefix.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { readersTag } from '../kit/language.ts'
 import { openVault } from '../kit/vault.ts'
@@ -24,7 +25,7 @@ function ask(isRefused: boolean): void {
 
 function start(code: string): void {
   vault.write('code', code)
-  const meeting = `${location.origin.replace(/^http/, 'ws')}/ws${pagePath.replace(/\/booth$/, '')}`
+  const meeting = socketAddress(pagePath.replace(/\/booth$/, ''))
   const client = new MeetingClient(`${meeting}/${keyOf(code)}/booth`, memoryVault(), () => '')
   render(
     <ToolsContext.Provider value={{ language: readersTag(), client, vault }}>

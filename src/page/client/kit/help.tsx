@@ -1,12 +1,9 @@
 import type { JSX } from 'preact'
 import english from '../../../texts/en/help.json' with { type: 'json' }
+import { serverPrefix } from './prefix.ts'
 import { catalogue } from './texts.ts'
 
 export const helpWords = catalogue(english)
-
-/** The path below which the server is reached. */
-export const serverPrefix = (): string | undefined =>
-  /^(.*)\/(?:organise$|meeting\/)/.exec(location.pathname)?.[1]
 
 /** `to` is a page of the manual, perhaps with a section. Write it whole, so that help.test.ts finds and follows it. */
 export function HelpLink({ to }: { to: string }): JSX.Element | null {

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { helpWords, serverPrefix } from './help.tsx'
+import { helpWords } from './help.tsx'
+import { serverPrefix } from './prefix.ts'
 import { request } from './request.ts'
 
 type Kinds = readonly ('privacy' | 'imprint')[]

@@ -1,10 +1,11 @@
+import { serverPrefix } from '../kit/prefix.ts'
 import { pagePath } from '../live/addresses.ts'
 
 /** The member's link. This page, its data and the meeting's documents are below it. */
 export const linkPath = pagePath.replace(/\/vote$/, '')
 
 /** Where a printed code is typed. */
-export const codeAddress = pagePath.replace(/\/meeting\/.*$/, '/join')
+export const codeAddress = `${serverPrefix() ?? ''}/join`
 
 /** Where a member asks for their link again. */
 export const joinAddress = `${codeAddress}?lost`

@@ -1,3 +1,4 @@
+import { socketAddress } from '../kit/prefix.ts'
 import { preload } from '../kit/files.ts'
 import { loadOwnKey, withKey } from '../kit/key.ts'
 import { replaceAddress } from '../kit/tab.ts'
@@ -13,11 +14,7 @@ preload('page')
 await loadOwnKey()
 
 export const vault = openVault(withKey(pagePath))
-export const client = new MeetingClient(
-  `${location.origin.replace(/^http/, 'ws')}/ws${withKey(pagePath)}`,
-  vault,
-  localDay,
-)
+export const client = new MeetingClient(socketAddress(withKey(pagePath)), vault, localDay)
 client.onLongVote = () => location.replace(`${pagePath}/vote`)
 client.hold()
 client.start()

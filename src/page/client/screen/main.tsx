@@ -1,4 +1,5 @@
 import { render } from 'preact'
+import { socketAddress } from '../kit/prefix.ts'
 import { loadOwnKey, withKey } from '../kit/key.ts'
 import { readersTag } from '../kit/language.ts'
 import { ToolsContext } from '../live/hooks.ts'
@@ -16,8 +17,8 @@ import { t } from './texts.ts'
  */
 function takeAddress(): string {
   const [, meeting = '', key] =
-    /^\/meeting\/(\d+)(?:\/([\w-]+))?\/hall\/*$/.exec(withKey(location.pathname)) ?? []
-  const shown = `/meeting/${meeting}/hall`
+    /^(.*\/meeting\/\d+)(?:\/([\w-]+))?\/hall\/*$/.exec(withKey(location.pathname)) ?? []
+  const shown = `${meeting}/hall`
   const stored = `key of ${shown}`
   if (key !== undefined) {
     keepInTab(stored, key)
@@ -26,7 +27,7 @@ function takeAddress(): string {
   }
   // The server will refuse this placeholder key.
   const known = key ?? keptInTab(stored) ?? '-'.repeat(54)
-  return `${location.origin.replace(/^http/, 'ws')}/ws/meeting/${meeting}/${known}/hall`
+  return socketAddress(`${meeting}/${known}/hall`)
 }
 
 await loadOwnKey()

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { socketAddress } from '../../kit/prefix.ts'
 import { readersTag } from '../../kit/language.ts'
 import { request } from '../../kit/request.ts'
 import { localDay } from '../../kit/talk/log.ts'
@@ -22,7 +23,7 @@ async function exchangeForHandle(path: string): Promise<string> {
 /** `pass` is the address of the meeting's page below the server's root, which a proxy may have put below a prefix. */
 async function toolsFor(meeting: number, pass: string): Promise<Tools> {
   const path = new URL(`.${pass}`, location.href).pathname
-  const address = `${location.origin.replace(/^http/, 'ws')}/ws${path}`
+  const address = socketAddress(path)
   const vault = openVault(`preparing ${meeting}`)
   return {
     path: await exchangeForHandle(path),

@@ -6,6 +6,7 @@ import type { Socket } from 'node:net'
 import { acceptHost } from './authority.ts'
 import { limitPipelining } from './pipelining.ts'
 import { type ListenerName, maxHeaderBytes, type Refusals } from './refusals.ts'
+import { skipEmptyWrites } from '../network/empty-writes.ts'
 import { type Certificate, tlsOptions } from '../network/tls.ts'
 import { withPlainDots } from './target.ts'
 import { boundBody } from './unread.ts'
@@ -55,6 +56,7 @@ export function createHttpServer(
     : createServer(options, handle)
   refusals.watch(server, listener)
   server.on('timeout', closeIfIdle)
+  server.on('secureConnection', skipEmptyWrites)
   return server
 }
 

@@ -58,6 +58,7 @@ const maxJoinedBytes = 4000
 export function writeTogether(net: Socket, pieces: readonly Buffer[]): void {
   const whole = pieces.length === 1 ? pieces[0] : joinIfSmall(pieces)
   if (whole) {
+    if (whole.length === 0) return
     const rest = tryWrite(net, whole)
     if (rest) net.write(rest)
     return

@@ -51,7 +51,10 @@ HEALTHCHECK --interval=30s --timeout=10s --start-period=30s \
 FROM ${POSTGRES_IMAGE} AS data
 LABEL org.opencontainers.image.title="Plenum" org.opencontainers.image.licenses="MIT"
 COPY --from=build /usr/local/bin/node /usr/local/bin/node
+# Node needs this library, and PostgreSQL's image lacks it. If it lacks another, the build fails at the RUN.
+COPY --from=build /usr/lib/*-linux-gnu/libatomic.so.1* /usr/lib/
 COPY --from=build /build/dist/plenum.js /plenum.js
+RUN ["node", "/plenum.js", "version"]
 # A new volume takes the owner of this folder. PostgreSQL needs a user with an account: 999 is that of its image.
 RUN ["install", "-d", "-o", "999", "-g", "999", "-m", "700", "/data"]
 # The units cannot set no-new-privileges under AppArmor, so no program may raise its privileges.

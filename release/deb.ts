@@ -160,7 +160,7 @@ Version: ${debianVersion(version)}
 Architecture: all
 Maintainer: ${maintainer}
 Installed-Size: ${kibibytes}
-Depends: nodejs (>= ${oldestNode}), adduser, debconf (>= 0.5) | debconf-2.0
+Depends: nodejs (>= ${oldestNode}), libatomic1, adduser, debconf (>= 0.5) | debconf-2.0
 Recommends: postgresql, ca-certificates
 Suggests: nginx
 Section: web

@@ -294,7 +294,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.equal(fields.get('Package'), 'plenum')
     assert.equal(fields.get('Version'), version)
     assert.equal(fields.get('Architecture'), 'all')
-    assert.equal(fields.get('Depends'), 'nodejs (>= 26), adduser, debconf (>= 0.5) | debconf-2.0')
+    assert.equal(fields.get('Depends'), 'nodejs (>= 26), libatomic1, adduser, debconf (>= 0.5) | debconf-2.0')
     // nginx would take port 80.
     assert.equal(fields.get('Recommends'), 'postgresql, ca-certificates')
   })

@@ -1,8 +1,17 @@
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { cp, mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import {
+  type BaseImage,
+  buildImage,
+  denoImage,
+  layOut,
+  nodeImage,
+  npm,
+  postgresImage,
+} from './base-images.ts'
 import { builtBundle, currentRuntime, denoBinary, Plenum } from './server.ts'
 
 /** A working podman, or the reason why containers cannot run here. */
@@ -25,10 +34,7 @@ export const limits = ['--ulimit=nofile=4096:4096', '--ulimit=nproc=4096:4096']
 /** The restrictions on every container in this suite. */
 export const confined = ['--read-only', '--cap-drop=all']
 
-/**
- * podman with its own storage, holding two base images made from this machine's files: a build image with
- * Node and npm, and one with only the runtime and its libraries, like the public images.
- */
+/** podman with its own storage, which has stand-ins for the public base images. */
 export class Podman {
   readonly #folder: string
   readonly #globals: string[]
@@ -77,26 +83,9 @@ export class Podman {
   /** Builds the target `data` on the PostgreSQL in `bin`, with the bundle of this checkout in place of the build stage. */
   async buildData(image: string, bin: string): Promise<void> {
     const stage = join(this.#folder, 'stage')
+    await layOut(stage, await buildImage())
     await cp(builtBundle, join(stage, 'build/dist/plenum.js'))
-    await cp(await realpath(process.execPath), join(stage, 'usr/local/bin/node'))
-    const accounts = join(this.#folder, 'passwd')
-    await writeFile(accounts, 'root:x:0:0::/:/bin/sh\npostgres:x:999:999::/:/bin/sh\n')
-    const same = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, path]))
-    const [home, tools] = [dirname(bin), ['sh', 'install', 'rm', 'mv', 'date', 'find', 'chmod']]
-    await this.#import('localhost/postgres-base', {
-      programs: {
-        ...same(`${bin}/postgres`, `${bin}/initdb`, `${home}/lib/plpgsql.so`, `${home}/lib/dict_snowball.so`),
-        ...same(...tools.map((name) => `/bin/${name}`)),
-        // For its libraries.
-        '/opt/node': process.execPath,
-      },
-      files: {
-        ...same(home.replace('/lib/', '/share/'), '/usr/share/zoneinfo/Etc', '/usr/share/zoneinfo/UTC'),
-        '/etc/passwd': accounts,
-      },
-      links: {},
-      env: { PATH: '/usr/local/bin:/bin' },
-    })
+    await this.#import('localhost/postgres-base', postgresImage(bin))
     await this.must(
       ...[
         'build',
@@ -176,7 +165,7 @@ export class Podman {
     const installed = ['crun', 'runc'].filter((name) => spawnSync(name, ['--version']).status === 0)
     const tries: Said[] = []
     for (const name of installed) {
-      const command = ['run', '--rm', '--network=none', ...limits, runtimeBase, runtime().path, '--version']
+      const command = ['run', '--rm', '--network=none', ...limits, runtimeBase, runtimePath(), '--version']
       this.#globals.push('--runtime', name)
       const said = await this.ask(...command)
       if (said.code === 0) return
@@ -187,51 +176,18 @@ export class Podman {
   }
 
   async #importBases(): Promise<void> {
-    const node = await realpath(process.execPath)
-    const npmFolder = dirname(
-      dirname(await realpath(execFileSync('which', ['npm'], { encoding: 'utf8' }).trim())),
-    )
-    const certificates = process.env['NODE_EXTRA_CA_CERTS']
-    await this.#import(buildBase, {
-      programs: { '/usr/bin/node': node, '/usr/bin/env': '/usr/bin/env' },
-      files: {
-        '/usr/lib/node_modules/npm': npmFolder,
-        ...(certificates ? { '/etc/certificates.pem': certificates } : {}),
-      },
-      links: { '/usr/bin/npm': '../lib/node_modules/npm/bin/npm-cli.js' },
-      env: {
-        npm_config_registry: npm('config', 'get', 'registry'),
-        ...(certificates ? { NODE_EXTRA_CA_CERTS: '/etc/certificates.pem' } : {}),
-      },
-    })
-    const { path, binary } = runtime()
-    await this.#import(runtimeBase, {
-      programs: { [path]: await realpath(binary) },
-      files: {},
-      links: { '/var/run': '/run' },
-      env: {},
-    })
+    await this.#import(buildBase, await buildImage())
+    await this.#import(runtimeBase, currentRuntime() === 'deno' ? denoImage(denoBinary) : nodeImage())
   }
 
-  async #import(image: string, { programs, files, links, env }: Contents): Promise<void> {
+  async #import(image: string, contents: BaseImage): Promise<void> {
     const root = await mkdtemp(join(this.#folder, 'files-'))
-    const put = async (target: string, source: string): Promise<void> => {
-      await mkdir(join(root, dirname(target)), { recursive: true })
-      await cp(source, join(root, target), { recursive: true, dereference: true, force: false })
-    }
-    for (const [target, source] of Object.entries(programs)) {
-      await put(target, source)
-      const libraries = execFileSync('ldd', [source], { encoding: 'utf8' }).match(/\/\S+/g) ?? []
-      for (const library of libraries) await put(library, library)
-    }
-    for (const [target, source] of Object.entries(files)) await put(target, source)
-    for (const [path, target] of Object.entries(links)) {
-      await mkdir(join(root, dirname(path)), { recursive: true })
-      await symlink(target, join(root, path))
-    }
+    await layOut(root, contents)
     const archive = `${root}.tar`
     execFileSync('tar', ['-C', root, '--owner=0', '--group=0', '--mode=go=u-w', '-cf', archive, '.'])
-    const settings = Object.entries(env).map(([name, value]) => `--change=ENV ${name}=${value}`)
+    const settings = Object.entries(contents.env ?? {}).map(
+      ([name, value]) => `--change=ENV ${name}=${value}`,
+    )
     await this.must('import', '--quiet', ...settings, archive, image)
     await rm(root, { recursive: true })
     await rm(archive)
@@ -248,21 +204,5 @@ export class Podman {
   }
 }
 
-type Contents = {
-  /** These programs are copied with their libraries. */
-  programs: Record<string, string>
-  files: Record<string, string>
-  links: Record<string, string>
-  env: Record<string, string>
-}
-
-/** The runtime under test, and its path in the public images. */
-function runtime(): { path: string; binary: string } {
-  return currentRuntime() === 'deno'
-    ? { path: '/bin/deno', binary: denoBinary }
-    : { path: '/nodejs/bin/node', binary: process.execPath }
-}
-
-function npm(...args: string[]): string {
-  return execFileSync('npm', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim()
-}
+/** The path of the runtime under test in the public images. */
+const runtimePath = (): string => (currentRuntime() === 'deno' ? '/bin/deno' : '/nodejs/bin/node')

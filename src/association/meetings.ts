@@ -23,7 +23,7 @@ import { storeChosen } from '../secretariat/keys/settle.ts'
 import { beginLog } from './link-log.ts'
 import { storeEnd } from './long-votes.ts'
 import { noGroup, Refusal } from './refusal.ts'
-import { giveKeys, lockRoll } from './roll.ts'
+import { giveKeys, lockRoll, requireKnownMembers } from './roll.ts'
 import { requireZone } from './settings.ts'
 
 export const maxTitle = 100
@@ -139,6 +139,7 @@ async function storeNotice(
       await tx`insert into plenum.meeting_group select ${id}, id, name from plenum.member_group where id = ${group}`
     if (count === 0) throw noGroup()
   } else {
+    if (members) await requireKnownMembers(tx, members)
     const chosen = members && !isLong ? [...members, ...chairs] : (members ?? [])
     const known = tx`select member_id from plenum.member intersect select unnest(${chosen}::int[])`
     await storeChosen(tx, id, known)

@@ -6,7 +6,7 @@ import { isInScope, scopeOf } from '../secretariat/keys/member-scope.ts'
 import { mayNeedKeys } from '../secretariat/keys/settle.ts'
 import { groupUses, settleMeeting } from '../meeting/api.ts'
 import { fieldList, storedFields } from './member-sql.ts'
-import { Refusal } from './refusal.ts'
+import { noMember, Refusal } from './refusal.ts'
 
 export { lockRoll }
 
@@ -83,4 +83,10 @@ export async function giveKeys(tx: ISql, organiser: Actor = null, changed: Chang
         title,
       })
   }
+}
+
+/** Refuses a list with an id that is nobody's, which would otherwise be left out unseen. */
+export async function requireKnownMembers(tx: ISql, ids: readonly number[]): Promise<void> {
+  const unknown = await tx`select unnest(${ids}::int[]) except select user_id from membership_member limit 1`
+  if (unknown.count > 0) throw noMember()
 }

@@ -32,7 +32,7 @@ const NewFields = v.object({
   isBoard: v.exactOptional(v.literal(true)),
 })
 const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(GroupName) })
-const SomeMembers = v.optional(v.object({ members: PeopleChange }))
+const SomeMembers = v.optional(v.strictObject({ members: PeopleChange }))
 const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLimits.board)) })
 
 export const groupRoutes = [

@@ -42,7 +42,7 @@ const NewFields = v.object({
   table: v.optional(TableFields),
   madeAs: v.nullish(v.picklist(voteKinds)),
 })
-const SomePeople = v.optional(v.object({ chairs: PeopleChange, members: PeopleChange }))
+const SomePeople = v.optional(v.strictObject({ chairs: PeopleChange, members: PeopleChange }))
 const PlanChanges = v.object({
   ...changesTo(PlanFields),
   add: SomePeople,

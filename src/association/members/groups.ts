@@ -7,7 +7,7 @@ import { findGroup, groupsIn, type KnownGroup, namedGroups } from '../list/group
 import { limits } from '../list/remark.ts'
 import type { Listed } from '../list/types.ts'
 import { noGroup, Refusal } from '../refusal.ts'
-import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
+import { giveKeys, isMemberOn, lockRoll, requireKnownMembers } from '../roll.ts'
 import { renameChosenGroup } from './import-choices.ts'
 import { today } from '../settings.ts'
 
@@ -108,6 +108,7 @@ export async function storeGroup(
   organiser: Actor,
 ): Promise<number> {
   await lockRoll(tx)
+  if (members) await requireKnownMembers(tx, members)
   const becomesBoard = isBoard && (await readBoardGroup(tx)).id !== group
   if (becomesBoard) await retireBoard(tx)
   const known = await readGroupNames(tx)

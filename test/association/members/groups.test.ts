@@ -28,6 +28,31 @@ const votersOf = async (vote: LongVote): Promise<number[]> => (await vote.desk()
 const refusalOf = async (method: string, path: string, body?: object): Promise<string> =>
   (await club.call(method, path, body)).json.error
 
+test('an unknown member or a malformed change is refused, and nothing of it is stored', async () => {
+  const group = await makeGroup('Rowers', [ben])
+  const meeting = await club.schedule(ada, { members: [ada, ben] })
+  const unknown = [cem, 999_999]
+  for (const [method, path, body, error] of [
+    ['POST', '/groups', { name: 'Coxes', members: unknown }, 'noMember'],
+    ['PUT', '/board', { members: unknown }, 'noMember'],
+    ['PUT', `/groups/${group}`, { add: { members: unknown } }, 'noMember'],
+    ['PUT', `/meetings/${meeting}`, { add: { members: unknown } }, 'noMember'],
+    ['PUT', `/meetings/${meeting}`, { add: { chairs: [999_999] } }, 'chairWithoutVote'],
+    ['PUT', `/groups/${group}`, { add: [cem] }, 'invalid'],
+    ['PUT', `/groups/${group}`, { remove: { member: [ben] } }, 'invalid'],
+    ['PUT', `/meetings/${meeting}`, { add: [cem] }, 'invalid'],
+  ] as const)
+    assert.equal(await refusalOf(method, path, body), error, `${path} ${JSON.stringify(body)}`)
+  const groups: GroupData[] = await club.ok('GET', '/groups')
+  assert.deepEqual(
+    groups.flatMap(({ members }) => members),
+    [ben],
+  )
+  assert.deepEqual((await club.ok('GET', `/meetings/${meeting}`)).members, [ada, ben])
+  await club.ok('DELETE', `/meetings/${meeting}`)
+  await club.ok('DELETE', `/groups/${group}`)
+})
+
 test('a vote follows its group until the opening, and whoever is in charge from outside has no vote', async () => {
   const group = await makeGroup('Auditors', [ben, cem])
   const vote = await makeLongVote(club, { chair: ada, meeting: { group }, phase: 'waiting' })

@@ -130,7 +130,7 @@ function WithPapers({ state, poll, isCompact, Cover = Fragment }: VoteProps): JS
     return (
       <Standing sign="wait" word={isComing ? t('secret.drawing') : t('secret.ready', papersIn(ready))}>
         <p>{t('secret.soon')}</p>
-        {!isCompact && <p class="hint">{t('secret.stay')}</p>}
+        {!isCompact && ballots && <p class="hint">{t('secret.stay')}</p>}
       </Standing>
     )
   }

@@ -64,6 +64,7 @@ suite('a member is told in time what costs their vote', { skip: noChromium }, as
     await page.route('**/ballot-*.js*', (route) => route.fulfill({ status: 404 }))
     const openBox = await putSecretMotion(staged)
     await assertFits(page, 'part-gone', reload(page))
+    assert.equal(await page.getByText('Stay with this device').count(), 0)
     await assertAccessible(page, 'a part is gone')
     await page.unrouteAll()
     await page.reload()

@@ -83,5 +83,13 @@ export function keyHandles(sql: ISql, publicUrl: string | null): MiddlewareHandl
       sql`select member_id from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${shown} limit 1`,
     ).catch(() => [])
 
-  return handlesForKeys({ publicUrl, askForLink, secondsLeft, keysOfOwner })
+  async function isLasting({ shown, meeting }: KeyPlace): Promise<boolean> {
+    if (meeting === null || isPass(shown)) return false
+    const fetched = await sql`
+      select from membership_membermeetingkey k join plenum.invitation on key_id = k.id
+      where k.meeting_id = ${meeting}::bigint and key = ${shown} and by_sign_in`.catch(() => [])
+    return fetched.length === 0
+  }
+
+  return handlesForKeys({ publicUrl, askForLink, secondsLeft, keysOfOwner, isLasting })
 }

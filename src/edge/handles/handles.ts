@@ -4,10 +4,10 @@ import { privateHeaders } from '../html/document.ts'
 import { isBrowser, isNavigation, refuseRequest } from '../http/notice.ts'
 import { isFromOwnPage } from '../http/own-page.ts'
 import { isSame } from '../tokens/secret.ts'
-import { forgetMember, type MeetingKey } from './forgetting.ts'
+import { forgetMember, makeRoomForHome, type MeetingKey } from './forgetting.ts'
 import { addFormTokens, tokenField } from './form-tokens.ts'
-import { formTokenOf, handleOf, isHandle, keyBehind, provenKind, sendProbes, storeKey } from './key-cookie.ts'
-import { addressWith, belowPrefix, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
+import { deleteCodeKey, formTokenOf, handleOf, hasOpenedLink, hasTypedCode, isHandle, keyBehind, provenKind, sendProbes, storeCodeKey, storeKey } from './key-cookie.ts'
+import { addressWith, belowPrefix, codePaths, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
 
 export type HandleDeps = Readonly<{
   /** Its path is the prefix of a proxy. */
@@ -16,6 +16,8 @@ export type HandleDeps = Readonly<{
   secondsLeft: (place: KeyPlace) => Promise<number | null>
   /** The keys of the member whose key is in this place. */
   keysOfOwner: (place: KeyPlace) => Promise<readonly MeetingKey[]>
+  /** Whether this key is a member's own link, which neither expires nor ends at a sign-out. */
+  isLasting: (place: KeyPlace) => Promise<boolean>
   /** Answers a handle that has come without its cookie. */
   askForLink: (c: Context, place: KeyPlace) => Promise<Response>
 }>
@@ -28,7 +30,10 @@ const maxSeconds = 400 * 86_400
 /** In the query of a key's address, once the probes have been sent. */
 const probedField = 'probed'
 
-/** A page asks with it for its key, or for the end of its member's cookies. Another origin would need a preflight request, which nothing answers. */
+/**
+ * A page asks with it to `read` its key, or its `link` to be copied, or to `delete` its member's cookies, or only to `end` a code's.
+ * Another origin would need a preflight request, which nothing answers.
+ */
 const cookieHeader = 'plenum-cookie'
 
 /** They are the same bytes for everybody, which `plenum verify --page` checks. */
@@ -54,9 +59,33 @@ async function exchange(c: Context, next: Next, place: KeyPlace, deps: HandleDep
   const maxAge = Math.min((await secondsLeft(place)) ?? maxSeconds, maxSeconds)
   // A pass that has ended lets nobody in, and its route says why.
   if (maxAge <= 0) return await next()
+  if (place.meeting === null) makeRoomForHome(c, publicUrl)
   storeKey(c, key, { kind, paths: cookiePaths(publicUrl, place.meeting, key), maxAge })
   query.delete(probedField)
   return redirect(c, addressWith(c, place, handleOf(key), query))
+}
+
+/** Lets the form for a code find out whether this browser keeps cookies. */
+export function probeForCode(c: Context, publicUrl: string | null): void {
+  if (isBrowser(c)) sendProbes(c, belowPrefix(publicUrl, '/join'))
+}
+
+/**
+ * Gives a browser the key of the code that it has sent, and returns what its next address shows in the key's place. That is
+ * the key itself only without cookies. If the form's probes have expired, the answer has the browser send its form again.
+ */
+export function keepCodeKey(c: Context, publicUrl: string | null, key: string): string | Response {
+  if (!isBrowser(c)) return key
+  const kind = provenKind(c)
+  if (kind !== null) {
+    storeCodeKey(c, key, kind, codePaths(publicUrl))
+    return handleOf(key)
+  }
+  const query = queryOf(c)
+  if (query.has(probedField)) return key
+  probeForCode(c, publicUrl)
+  query.set(probedField, '')
+  return c.body(null, 307, { ...headers, location: `?${query.toString()}` })
 }
 
 async function serveHandle(
@@ -66,11 +95,15 @@ async function serveHandle(
   deps: HandleDeps,
 ): Promise<Response | void> {
   const key = isSocket(c) ? '' : keyBehind(c, place.shown)
-  const wantsKey = c.req.header(cookieHeader) === 'read'
+  const wantsLink = c.req.header(cookieHeader) === 'link'
+  const wantsKey = wantsLink || c.req.header(cookieHeader) === 'read'
   if (key === '') {
     if (isReading(c) && !wantsKey && !isNavigation(c) && builtPage.test(c.req.path)) return await next()
     return await deps.askForLink(c, place)
   }
+  // Whoever has typed a code may be at a lent device, where a copied link would stay.
+  if (wantsLink && !(hasOpenedLink(c, place.shown) && (await deps.isLasting({ ...place, shown: key }))))
+    return c.body(null, 204, headers)
   if (wantsKey) return isFromOwnPage(c, deps.publicUrl) ? c.text(key, 200, headers) : await c.notFound()
   const token = formTokenOf(key)
   if (!isReading(c) && !isSame(c.req.query(tokenField) ?? '', token))
@@ -85,6 +118,12 @@ async function serveDeletion(c: Context, place: KeyPlace, deps: HandleDeps): Pro
   return nextStep ?? c.text('the cookies are deleted\n', 200, headers)
 }
 
+/** A later code may have replaced the cookie, and then it is somebody else's. */
+function serveEnd(c: Context, { shown: key }: KeyPlace, { publicUrl }: HandleDeps): Response {
+  if (hasTypedCode(c, key)) deleteCodeKey(c, codePaths(publicUrl))
+  return c.text('the cookie is deleted\n', 200, headers)
+}
+
 /** Stands before every route whose address has a key. Those routes read it with `keyOf` or `keyBehind`. */
 export function handlesForKeys(deps: HandleDeps): MiddlewareHandler {
   return function handles(c, next) {
@@ -92,6 +131,7 @@ export function handlesForKeys(deps: HandleDeps): MiddlewareHandler {
     if (!place) return next()
     if (isHandle(place.shown)) return serveHandle(c, next, place, deps)
     if (c.req.header(cookieHeader) === 'delete') return serveDeletion(c, place, deps)
+    if (c.req.header(cookieHeader) === 'end') return Promise.resolve(serveEnd(c, place, deps))
     const isEntrance = isReading(c) && isBrowser(c) && /^[\w-]{54}$/.test(place.shown)
     return isEntrance && !isSocket(c) ? exchange(c, next, place, deps) : next()
   }

@@ -8,6 +8,8 @@ const handleStart = 'handle-'
 const keyLength = 54
 const probe = 'plenum-probe'
 const probeSeconds = 60
+/** Holds the key of the last code that was typed. It has one name for all keys, so the next code replaces it. */
+const codeCookie = 'plenum-code'
 
 const digestOf = (purpose: string, key: string): string =>
   createHash('sha512').update(`${purpose} ${key}`).digest('base64url')
@@ -23,13 +25,26 @@ export const formTokenOf = (key: string): string => digestOf('form', key).slice(
 /** `shown` is what an address has in the place of a key. Returns the key itself, or '' for a handle without its cookie. */
 export function keyBehind(c: Context, shown: string): string {
   if (!isHandle(shown)) return shown
-  const key = getCookie(c, shown, 'secure') ?? getCookie(c, shown) ?? ''
-  return handleOf(key) === shown ? key : ''
+  return keyIn(c, shown, shown) || keyIn(c, codeCookie, shown)
 }
 
-/** The keys in all cookies of the request. */
-export const keysSent = (c: Context): string[] =>
-  Object.entries(getCookie(c)).flatMap(([name, key]) => (name.endsWith(handleOf(key)) ? [key] : []))
+function keyIn(c: Context, cookie: string, handle: string): string {
+  const key = getCookie(c, cookie, 'secure') ?? getCookie(c, cookie) ?? ''
+  return handleOf(key) === handle ? key : ''
+}
+
+/** Whether the browser has this handle's key from its link, and not only from a code. */
+export const hasOpenedLink = (c: Context, handle: string): boolean => keyIn(c, handle, handle) !== ''
+
+export const hasTypedCode = (c: Context, key: string): boolean => keyIn(c, codeCookie, handleOf(key)) !== ''
+
+export type SentKey = Readonly<{ key: string; kind: CookieKind }>
+
+/** The keys in the request's cookies of links. Browsers send the older of one path first. */
+export const keysSent = (c: Context): SentKey[] =>
+  Object.entries(getCookie(c))
+    .filter(([name, key]) => name.endsWith(handleOf(key)))
+    .map(([name, key]) => ({ key, kind: isHandle(name) ? 'plain' : 'secure' }))
 
 /** The key of a route that has `:key` in its path. Links take that parameter itself, which may be a handle. */
 export const keyOf = (c: Context): string => keyBehind(c, c.req.param('key') ?? '')
@@ -66,6 +81,17 @@ export function storeKey(c: Context, key: string, { kind, paths, maxAge }: Keepi
   for (const path of paths) setCookie(c, handleOf(key), key, { ...optionsOf(kind, path), maxAge })
 }
 
-export function deleteKey(c: Context, key: string, paths: readonly string[]): void {
-  for (const path of paths) for (const kind of kinds) deleteCookie(c, handleOf(key), optionsOf(kind, path))
+export function deleteKey(c: Context, key: string, paths: readonly string[], only?: CookieKind): void {
+  for (const path of paths)
+    for (const kind of only ? [only] : kinds) deleteCookie(c, handleOf(key), optionsOf(kind, path))
+}
+
+/** The cookie ends with the browser's session. */
+export function storeCodeKey(c: Context, key: string, kind: CookieKind, paths: readonly string[]): void {
+  for (const path of paths) setCookie(c, codeCookie, key, optionsOf(kind, path))
+}
+
+export function deleteCodeKey(c: Context, paths: readonly string[]): void {
+  if (!Object.keys(getCookie(c)).some((name) => name.endsWith(codeCookie))) return
+  for (const path of paths) for (const kind of kinds) deleteCookie(c, codeCookie, optionsOf(kind, path))
 }

@@ -180,6 +180,54 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     }
   })
 
+  test('a typed code leaves no key in the history, and no cookie after the next code or Done', async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const [ada, bo, cy] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
+    const vote = await makeLongVote(club, { chair: ada })
+    const keys = await club.keys(vote.id)
+    const page = await openPage(t, browser, club.plenum, `${await vote.pathOf(cy)}/vote`, { mayComplain })
+    const visited: string[] = []
+    page.on('request', (sent) => sent.isNavigationRequest() && visited.push(sent.url()))
+    async function typeCodeOf(member: number, beforeSending = async () => {}): Promise<string> {
+      const { text } = await club.call('GET', `/meetings/${vote.id}/invitations/print?member=${member}`)
+      await page.goto(`${club.origin}/join`)
+      await page.locator('#code').fill(/(?<=class="code">)[\w-]+/.exec(text)[0])
+      await beforeSending()
+      await press(page.locator('form:has(#code) button'))
+      await radio(page, 'Yes').waitFor()
+      return page.url()
+    }
+    // Bo types slowly, so the form's probes have expired.
+    const bosPage = await typeCodeOf(bo, () => page.context().clearCookies({ name: /probe/ }))
+    const bos = (await page.context().cookies()).filter(({ value }) => value === keys.get(bo))
+    assert.deepEqual(bos.map(({ expires }) => expires), [-1, -1])
+    await typeCodeOf(cy)
+    await scrollAndPress(button(page, 'Leave without sending'))
+    await page.waitForURL(`${club.origin}/join`)
+    assert.deepEqual((await page.context().cookies()).filter(({ name }) => name.endsWith('plenum-code')), [])
+    assert.deepEqual(await keptKeys(page), [keys.get(cy)], 'the cookie of his link stays')
+    assert.deepEqual(visited.filter((address) => [...keys.values()].some((key) => address.includes(key))), [])
+    await page.goto(bosPage)
+    await assertInSight(askForLink(page))
+  })
+
+  test('a ballot leads to the member page that the browser has, and offers its own link', async (t) => {
+    const club = await openAssociation(t, ['-rate', '0'])
+    const [ada, bo] = await club.addMembers(['Ada', 'Bo'].map((name) => ({ name, email: `${name}@example.org` })))
+    const vote = await makeLongVote(club, { chair: ada })
+    await vote.cast(ada, 0)
+    const [home, ballot] = [await homeOf(club, ada), `${club.origin}${await vote.pathOf(ada)}/vote`]
+    const page = await openPage(t, browser, club.plenum, home, { permissions: ['clipboard-read', 'clipboard-write'] })
+    await page.goto(club.origin + (await homeOf(club, bo)))
+    await page.goto(ballot)
+    await scrollAndPress(button(page, 'Copy my own link'))
+    await page.getByText('Copied.').waitFor()
+    assert.equal(await page.evaluate('navigator.clipboard.readText()'), ballot)
+    await lookAt(page, 'ballot-own-link')
+    await scrollAndPress(page.getByRole('link', { name: 'Your member page' }))
+    await page.waitForURL(club.origin + withHandle(home))
+  })
+
   async function signInToVote(t, options = {}) {
     const github = await openGithub(t)
     const club = await openAssociation(t, github.flags)

@@ -37,10 +37,11 @@ export async function enter(
   root: string,
   meeting: number,
   key: string,
+  shown = c.req.param('key') ?? key,
 ): Promise<Response> {
   await transaction((tx) => noteUse(tx, meeting, key))
   const [isVote] = await sql`select from plenum.long_vote where meeting_id = ${meeting}`
-  const [to = '', link] = [c.req.query('to'), `${meeting}/${c.req.param('key') ?? key}`]
+  const [to = '', link] = [c.req.query('to'), `${meeting}/${shown}`]
   const named = to === 'minutes' ? minutesPage(c) : to
   const page = ['teller', 'minutes', 'vote'].includes(to) ? `/${named}` : isVote ? '/vote' : ''
   const location = to === 'agenda' ? `${root}join/${link}#agenda` : `${root}meeting/${link}${page}`

@@ -2,6 +2,7 @@ import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { keyHolders } from '../../../access/caller.ts'
 import { addRoutes } from '../../../access/route.ts'
 import { isUnavailable } from '../../../db/failure.ts'
+import { keepCodeKey, probeForCode } from '../../../edge/handles/handles.ts'
 import { keyOf } from '../../../edge/handles/key-cookie.ts'
 import { documentHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
@@ -80,21 +81,27 @@ async function serveCodeForm(c: Context, deps: ApiDeps): Promise<Response> {
     lost: await lostAddress(sql, './'),
     signIn: signInButton(deps.config, t),
   }
-  if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(form, '', null, t))
+  const showForm = (status: 200 | 404 | 429, typed: string, fault: string | null): Response => {
+    probeForCode(c, deps.config.url)
+    return showPage(c, t, status, codePage(form, typed, fault, t))
+  }
+  if (c.req.method !== 'POST') return showForm(200, '', null)
   const typed = await readField(c, 'code')
   const code = readCode(typed)
-  if (code === null) return showPage(c, t, 404, codePage(form, typed, t('code.malformed'), t))
+  if (code === null) return showForm(404, typed, t('code.malformed'))
   const { address } = callerOf(c)
   if (authThrottle.lockedMs('code', address) !== null || !(await transaction(mayTry)))
-    return showPage(c, t, 429, codePage(form, typed, t('code.throttled'), t))
+    return showForm(429, typed, t('code.throttled'))
   const found = await findCode(sql, code)
   if (!found) {
     authThrottle.failed('code', address)
-    return showPage(c, t, 404, codePage(form, typed, t('code.wrong'), t))
+    return showForm(404, typed, t('code.wrong'))
   }
   // Everybody in a hall has one address, and some of them mistype.
   authThrottle.proven('code', address)
-  const answer = await enter(c, deps, './', found.meeting, found.key)
+  const shown = keepCodeKey(c, deps.config.url, found.key)
+  if (typeof shown !== 'string') return shown
+  const answer = await enter(c, deps, './', found.meeting, found.key, shown)
   return found.isVote ? asVisitByCode(c, answer) : answer
 }
 

@@ -1,7 +1,10 @@
 import type { Context, MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
 import { keyHolders } from '../../../access/caller.ts'
-import { keyOf } from '../../../edge/handles/key-cookie.ts'
+import { privateHeaders } from '../../../edge/html/document.ts'
+import { findHomeOwner } from '../../../access/find-caller.ts'
+import { handleOf, keyOf, keysSent } from '../../../edge/handles/key-cookie.ts'
+import { maxHomes } from '../../../edge/handles/forgetting.ts'
 import { setFrontPage } from '../../../edge/http/home.ts'
 import { markup } from '../../../edge/html/markup.ts'
 import { isOwnForm } from '../../../edge/http/own-page.ts'
@@ -47,6 +50,14 @@ async function serveLostForm(c: Context, deps: ApiDeps): Promise<Response> {
   return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'asked' : 'tooMany', p))
 }
 
+/** The handle of the newest member's page that this browser has, and that is this member's; null if there is none. */
+async function findOwnHome(c: Context, { sql }: ApiDeps, member: number): Promise<string | null> {
+  for (const { key: secret } of keysSent(c).toReversed().slice(0, maxHomes + 1)) {
+    if ((await findHomeOwner(sql, secret))?.id === member) return handleOf(secret)
+  }
+  return null
+}
+
 async function serveListForm(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql } = deps
   if (isForeign(c, deps)) return refuseForeign(c)
@@ -54,6 +65,8 @@ async function serveListForm(c: Context, deps: ApiDeps): Promise<Response> {
   const owner = await ownerOf(sql, meeting, key)
   const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
   if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
+  const home = c.req.method === 'GET' ? await findOwnHome(c, deps, holder.id) : null
+  if (home) return c.body(null, 303, { ...privateHeaders, location: `../../../join?list=${home}` })
   const { association, t, p } = await settingsFor(c, deps)
   const obstacle = (await describeMailServer(sql)) ? 'noAddress' : 'noMail'
   if (obstacle === 'noMail' || holder.email === null) {
@@ -91,7 +104,7 @@ export const ownTable = [
   ...pageRoutes({
     path: `${linkPath}/list`,
     methods: {
-      GET: 'Offers the way to the member page.',
+      GET: 'Leads a browser that has the member page there, and offers any other the way to it.',
       POST: "Mails the link to the caller's member page.",
     },
     allows: keyHolders,

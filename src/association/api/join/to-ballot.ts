@@ -28,7 +28,7 @@ export function redirectToBallot(
 
 /** Tells the ballot to which `redirect` leads that a code was typed, so that it offers to end the visit. */
 export function asVisitByCode(c: Context, redirect: Response): Response {
-  if (isBrowser(c)) redirect.headers.set('location', `${redirect.headers.get('location')}#code`)
+  if (isBrowser(c)) redirect.headers.set('location', `${redirect.headers.get('location')}#typed`)
   return redirect
 }
 

@@ -1,12 +1,12 @@
 import { againMs, documentMs, pause, request } from './request.ts'
 
 /**
- * Reads the key behind the handle in `address`, or deletes the cookies of the member whose key is in it. Returns null if there is no cookie to read.
+ * Reads the key behind the handle in `address`, or deletes the cookies of the member whose key is in it, or ends their code's. Returns null if there is no cookie to read.
  * It asks until Plenum itself has answered, since a proxy may answer in its place, with a page.
  */
 export async function askAboutCookie(
   address: string,
-  act: 'read' | 'delete',
+  act: 'read' | 'delete' | 'end',
   failed?: () => void,
 ): Promise<string | null> {
   // Deleting takes many redirects.

@@ -29,6 +29,7 @@ import { timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 import { useRanked } from './use-ranked.ts'
 import { statedNeeds } from './stated-needs.ts'
+import { OwnLink } from './own-link.tsx'
 
 /** A decision may have been worded before the reader's language was added. */
 const inReadersLanguage = <Value,>(worded: Readonly<Record<string, Value>> = {}): Value | undefined =>
@@ -174,6 +175,7 @@ export function Overview({
           )}
         </p>
       )}
+      {!isPreview(data) && !visit && <OwnLink />}
       {(onChange || visit || results || kind === 'advance') && (
         <Footer class="step-foot">
           {visitHints.length > 0 && <p class="hint">{visitHints.join(' ')}</p>}

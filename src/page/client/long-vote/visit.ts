@@ -10,12 +10,13 @@ import { codeAddress } from './addresses.ts'
 const presentKey = 'plenum:visit'
 /** Holds a visit until the server has ended it, since a reload that fails empties the history's entry. */
 const closingKey = `plenum:closing:${location.pathname}`
-const mark = /[#&](?:code|pass=([\w-]+))$/
+const mark = /[#&](?:code|(typed)|pass=([\w-]+))$/
 
 /** `home` is the address of the member's page, if they have signed in. */
 export type Visit = Readonly<{ home: string | undefined; isOver: () => boolean; end: () => void }>
 
-type VisitState = Readonly<{ visit?: string; home?: string | undefined }>
+/** `isTyped`: the code was typed, and has a cookie of its own. A scanned one is a link. */
+type VisitState = Readonly<{ visit?: string; home?: string | undefined; isTyped?: boolean }>
 
 /** Returns where to go next. It waits for a server that is away, since nothing could sign out once the cookies are gone. */
 async function signOut(home: string): Promise<string> {
@@ -27,9 +28,10 @@ async function signOut(home: string): Promise<string> {
 }
 
 /** Returns where to go next. Signing out comes first, since it needs the cookie of the member's page. */
-async function closeVisit(home: string | undefined): Promise<string> {
+async function closeVisit({ home, isTyped }: VisitState): Promise<string> {
   const next = home ? await signOut(home) : codeAddress
-  if (hasHandle()) await deleteCookies(withKey(location.pathname))
+  const address = withKey(location.pathname)
+  if (hasHandle()) await (isTyped ? askAboutCookie(address, 'end') : deleteCookies(address))
   store(closingKey, '')
   return next
 }
@@ -53,10 +55,10 @@ function store(key: string, value: string): void {
 
 /** Null unless the member came by a code or a sign-in. `changed` is called when the visit is over, and the page has to go. */
 export function openVisit(vault: Vault, changed: () => void): Visit | null {
-  const [isNew, pass] = mark.exec(location.hash) ?? []
+  const [isNew, typed, pass] = mark.exec(location.hash) ?? []
   const closing = isNew ? null : read(closingKey)
   const state: VisitState = isNew
-    ? { visit: randomId(), home: pass && `${codeAddress}?list=${pass}` }
+    ? { visit: randomId(), home: pass && `${codeAddress}?list=${pass}`, isTyped: typed !== undefined }
     : (((closing ? JSON.parse(closing) : history.state) as VisitState | null) ?? {})
   const { visit: id, home } = state
   if (id === undefined) return null
@@ -73,7 +75,7 @@ export function openVisit(vault: Vault, changed: () => void): Visit | null {
     changed()
     void next.then((address) => location.replace(address))
   }
-  if (closing) void closeVisit(home).then((address) => location.replace(address))
+  if (closing) void closeVisit(state).then((address) => location.replace(address))
   else if (isOver) location.replace(exit)
   // A browser may keep the whole page, and show it again on Back.
   addEventListener('pageshow', ({ persisted }) => {
@@ -88,7 +90,7 @@ export function openVisit(vault: Vault, changed: () => void): Visit | null {
       for (const name of vault.names()) vault.write(name, null)
       // This drops the entries ahead, such as that of a paper which was opened with the member's key.
       history.pushState(state, '')
-      leave(closeVisit(home))
+      leave(closeVisit(state))
     },
   }
 }

@@ -55,8 +55,9 @@ export function checkIn(
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   const ofVote = agreed ?? (way && correctHands(meeting, member, way))
-  // A check-in from before a long silence is renewed.
-  if (before === way && !parts.sittings.doubted.includes(member)) return ofVote ?? changeIn('hall', [])
+  // A check-in from before a long silence is renewed, as is one that may grow too old in a break.
+  const isRenewed = parts.sittings.doubted.includes(member) || parts.sittings.checkedInAt.has(member)
+  if (before === way && !isRenewed) return ofVote ?? changeIn('hall', [])
   const belongs =
     isEntitled(roll, member) ||
     isVoteless(roll, member) ||

@@ -1,6 +1,7 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Millis } from '../../../hub/telling.ts'
 import { both, type Change } from '../../model/change.ts'
+import type { Fact } from '../../model/facts.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { changeIn } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
@@ -38,10 +39,25 @@ export function adjourn(meeting: InAssembly, by: Attendee, now: Millis): Change 
   )
 }
 
+export function watchBreak(meeting: InAssembly, whole: Fact, now: Millis): void {
+  if (
+    !isAdjourned(meeting) ||
+    whole.type !== 'part' ||
+    whole.part !== 'hall' ||
+    whole.fact.type !== 'checkedIn'
+  )
+    return
+  const { checkedInAt } = meeting.assembly.parts.sittings
+  if (whole.fact.way) checkedInAt.set(whole.fact.member, now)
+  else checkedInAt.delete(whole.fact.member)
+}
+
 export function resume(meeting: InAssembly, by: Attendee, now: Millis): Change | Rejection {
-  const { adjournedAt } = meeting.assembly.parts.sittings
+  const { adjournedAt, checkedInAt } = meeting.assembly.parts.sittings
   if (adjournedAt === null) return refuse('notAdjourned')
+  const stale = Array.from(checkedInAt).flatMap(([member, at]) => (now - at > longBreakMs ? member : []))
   return together(
+    checkOut(meeting, stale),
     lapseBy(meeting, adjournedAt, now),
     comeBack(meeting, by),
     stored({ type: 'resumed' }, systemLine('resumed', { by: by.name })),

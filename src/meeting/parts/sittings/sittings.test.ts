@@ -76,6 +76,11 @@ testMeetings(
     [open, inHall(4, 5), aBreak, { present: [1, 2, 3] }],
     [open, inHall(4, 5), adjourn, inHall(5), resume, { present: [1, 2, 3, 5], highest: 4 }],
     [open, aBreak, inHall(4, 5), checkIn(5, null), { highest: 5 }],
+    [open, aBreak, inHall(4, 5), aBreak, { highest: 3 }],
+    // A check-in of the break grows old, unless it is renewed.
+    [open, adjourn, inHall(4), hours(5), restart, inHall(5), hours(2), resume, { present: [1, 2, 3, 5] }],
+    [open, adjourn, inHall(4), hours(5), inHall(4), hours(2), resume, { present: [1, 2, 3, 4] }],
+    [open, adjourn, inHall(4), resume, adjourn, hours(7), inHall(4), resume, { present: [1, 2, 3, 4] }],
     [open, proxy(4, 2), aBreak, { represented: [4] }],
     [revoking, open, proxy(4, 2), adjourn, come(4), { proxies: [4] }],
     [revoking, open, proxy(4, 2), adjourn, opens(4), resume, reconnects(4), { represented: [4] }],

@@ -6,7 +6,7 @@ import type { MemberId } from '../../model/member.ts'
 import type { Due, Part, PartTelling } from '../../model/part.ts'
 import { refuse } from '../../model/rejections.ts'
 import { type InAssembly, isAdjourned } from '../../model/view.ts'
-import { adjourn, resume, stored } from './adjourn.ts'
+import { adjourn, resume, stored, watchBreak } from './adjourn.ts'
 import { lapseDue } from './lapse.ts'
 import { comeBack, isAsked } from './return.ts'
 import { answerSilence, silenceDue, silenceEvent, WasAdjournedFields, watchSilence } from './silence.ts'
@@ -42,6 +42,7 @@ function applyOwn(
       return
     case 'resumed':
       state.adjournedAt = null
+      state.checkedInAt.clear()
       return
     case 'attended':
       state.attendance = fact.attendance
@@ -108,6 +109,7 @@ const firstSitting: SittingsTypes['stored'] = {
   adjournedAgoMs: null,
   activeAgoMs: null,
   silentAgoMs: null,
+  checkedInAgoMs: [],
 }
 
 /** The breaks of a meeting. It stays open during one, and its attendance starts anew. */
@@ -134,25 +136,28 @@ export const sittings: Part<'sittings'> = {
         return answerSilence(meeting, by, command, now)
     }
   },
-  build({ adjournedAgoMs, activeAgoMs, silentAgoMs, ...rest } = firstSitting, now) {
+  build({ adjournedAgoMs, activeAgoMs, silentAgoMs, checkedInAgoMs, ...rest } = firstSitting, now) {
     return {
       ...rest,
       adjournedAt: before(now, adjournedAgoMs),
       activeAt: before(now, activeAgoMs),
       silentSince: before(now, silentAgoMs),
+      checkedInAt: new Map(checkedInAgoMs.map(([member, agoMs]) => [member, now - agoMs])),
     }
   },
-  pack({ adjournedAt, activeAt, silentSince, ...rest }, now) {
+  pack({ adjournedAt, activeAt, silentSince, checkedInAt, ...rest }, now) {
     return {
       ...rest,
       adjournedAgoMs: before(now, adjournedAt),
       activeAgoMs: before(now, activeAt),
       silentAgoMs: before(now, silentSince),
+      checkedInAgoMs: Array.from(checkedInAt, ([member, at]) => [member, now - at]),
     }
   },
   apply(meeting, whole, now) {
     if (whole.type === 'part' && whole.part === 'sittings') applyOwn(meeting, whole.fact, now)
     watchSilence(meeting, whole, now)
+    watchBreak(meeting, whole, now)
   },
   due(meeting) {
     if (meeting.state !== 'open') return null

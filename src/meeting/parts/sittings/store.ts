@@ -45,6 +45,8 @@ export const sittingsStore: PartStore<'sittings'> = {
       'doubted', array(select member_id from plenum.check_in
         where meeting_id = m.id and went is null and came < y.silence_noted_at order by member_id),
       'arrived', '[]'::json,
+      'checkedInAgoMs', array(select json_build_array(member_id, extract(epoch from now() - came) * 1000) from plenum.check_in
+        where meeting_id = m.id and went is null and j.adjourned_at is not null order by came, member_id),
       'adjournedAgoMs', extract(epoch from now() - j.adjourned_at) * 1000,
       'activeAgoMs', case when active_at > coalesce(y.silence_noted_at, '-infinity') then extract(epoch from now() - active_at) * 1000 end,
       'silentAgoMs', extract(epoch from now() - y.silent_since) * 1000)

@@ -37,7 +37,12 @@ export type SittingsTypes = {
     activeAt: Millis | null
     /** What that time was at the first silence that no chair has answered. */
     silentSince: Millis | null
+    /** When each check-in of the present break was made. */
+    checkedInAt: Map<MemberId, Millis>
   }
-  stored: Sittings & Record<'adjournedAgoMs' | 'activeAgoMs' | 'silentAgoMs', number | null>
+  stored: Sittings & { checkedInAgoMs: [MemberId, number][] } & Record<
+      'adjournedAgoMs' | 'activeAgoMs' | 'silentAgoMs',
+      number | null
+    >
   write: Stored
 }

@@ -92,7 +92,7 @@ export function Door({ state, besideAbsent }: DoorProps): JSX.Element {
             onUndo={give({ type: 'checkin', user: one.id, way: null, wasMistake: true })}
             beside={one.way === null && !one.isOnline && besideAbsent?.(one.id)}
             mayRecord={isChair(state)}
-            hasBooth={booth !== undefined}
+            ways={waysIn(state, booth !== undefined)}
             onBooth={
               isForBooth(state) && !booth?.at && (search || card)
                 ? give({ type: 'openbooth', user: one.id })
@@ -119,12 +119,18 @@ export function Door({ state, besideAbsent }: DoorProps): JSX.Element {
   )
 }
 
+/** Without a place, a check-in would keep somebody present who has left the call. */
+function waysIn({ details: { call, place } }: State, hasBooth: boolean): Way[] {
+  const isOnline = call !== '' && place === ''
+  return [...(isOnline ? [] : (['device'] as const)), ...(hasBooth ? (['booth'] as const) : []), 'paper']
+}
+
 type FoundProps = {
   one: DoorData['people'][number]
   /** Whether the user may record that somebody agrees to be one of few on paper. */
   mayRecord: boolean
   beside: ComponentChildren
-  hasBooth: boolean
+  ways: readonly Way[]
   /** Opens the booth for somebody who was looked for, if it is free and a vote is running. */
   onBooth: (() => void) | null
   onUndo: (() => void) | null
@@ -135,7 +141,7 @@ function Found({
   one: { name, way, isOnline, thisVote, isFew, isVoteless, cancelsAdvance },
   mayRecord,
   beside,
-  hasBooth,
+  ways,
   onBooth,
   onUndo,
   onMark,
@@ -160,7 +166,7 @@ function Found({
         )}
       </p>
       <div class="hall-choices" role="group" aria-label={name}>
-        {(['device', ...(hasBooth ? (['booth'] as const) : []), 'paper', null] as const).map((next) => (
+        {[...ways, null].map((next) => (
           <button
             key={next}
             type="button"

@@ -157,7 +157,7 @@ export const boundaries = [
       'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,tokens/typed-code}.ts',
       'hub/{base-stamps,controls}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
-      'meeting/documents/{decision/outcome-word,minutes/restated,minutes/verdict,record/line-words,warnings/stopped-figures}.ts',
+      'meeting/documents/{decision/outcome-word,minutes/no-quorum,minutes/restated,minutes/verdict,record/line-words,warnings/stopped-figures}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',
       'meeting/minutes/{announced-words,canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{arriving,last-name,line-codes,refusal-codes,secret}.ts',

@@ -35,7 +35,7 @@ const ofMeeting: Commands = {
   present: meeting.PresentFields,
   sleep: SleepFields,
   endpoll: assembly.EndFields,
-  'openurn, gone': assembly.GoneField,
+  'openurn, gone': hall.GoneField,
   'endpoll, abortpoll, extendpoll, openurn': assembly.PollField,
 }
 
@@ -47,7 +47,7 @@ const ofAssembly: Commands = {
     ...wordFields,
     ...assembly.PurposeField.entries,
     ...assembly.AnywayFields.entries,
-    ...assembly.GoneField.entries,
+    ...hall.GoneField.entries,
   }),
   'newpoll (in an election)': v.pick(ElectionFields, ['answers']),
   'members, holders, nominees': v.pick(meeting.PresentFields, ['search']),

@@ -35,7 +35,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 9)
+  if (Number(format) > 10)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -57,9 +57,9 @@ export function checkMinutes(text, digest, { key, code } = {}) {
       minutes.notes.some(isWriteUp) ? 3 : 1,
       ...minutes.notes.map(formatOfNote),
     )
-    const due = `plenum-minutes-${Math.max(least, Number(String(facts.format).at(-1)))}`
+    const due = `plenum-minutes-${Math.max(least, Number(String(facts.format).split('-').at(-1)))}`
     need(
-      due === minutes.format && /^plenum-minutes-[1-6]$/.test(facts.format),
+      due === minutes.format && /^plenum-minutes-([1-6]|10)$/.test(facts.format),
       'the facts are of another format',
     )
     checkRecord(minutes)
@@ -529,32 +529,19 @@ function followsRules(rules, census, majority, holds) {
   )
 }
 
-/** Holds a question's quorum and voters against the rules and the record. `end` is the index after its result. */
-function checkQuestion(facts, poll, said, end) {
-  const { question, decision, electors, standing } = poll
-  const { number, census, majority, barred } = decision
-  const of = `in ${quoted(question)} `
-  need(!poll.totals && !census.turnout, `${of}there is what only a long vote can have`)
-  const termsAfter = (n) => n + (said[n + 2]?.endsWith(' put this question without a quorum') ? 3 : 2)
-  const start = said.findIndex(
-    (line, n) =>
-      line === `A new poll has been posted for ${question}` &&
-      censusIn(said[n + 1]) &&
-      said[termsAfter(n)]?.startsWith(`Question ${number} `),
-  )
-  const noQuorum = `${of}the quorum is not that of the rules and the record`
-  need(start >= 0, noQuorum)
+/** Holds a census of a question against the rules, and against the line at `position`. */
+function checkCensus(facts, decision, census, said, position, noQuorum) {
   const own = {
     ...census,
     here: headsIn(census),
     all: census.shares?.entitled,
     shares: census.shares && written(sharesIn(census)),
   }
-  for (const [name, told] of Object.entries(censusIn(said[start + 1])))
+  for (const [name, told] of Object.entries(censusIn(said[position])))
     need(told === undefined || told === String(own[name]), noQuorum)
   const { quorum } = facts.rules
   // The quorum of a class is a part of that class, and no more people than it has.
-  const ofClass = census.class && {
+  const ofClass = decision.census.class && {
     quorumBase: undefined,
     quorum: quorum && { ...quorum, persons: Math.min(quorum.persons ?? 0, census.entitled) },
   }
@@ -570,19 +557,61 @@ function checkQuestion(facts, poll, said, end) {
   }
   const lapse = said.lastIndexOf(
     'After a break of six hours or more, the quorum has to be reached anew',
-    start,
+    position,
   )
   const mayHold =
-    !census.class &&
+    !decision.census.class &&
     quorum?.at === 'opening' &&
     said
-      .slice(lapse + 1, start)
+      .slice(lapse + 1, position)
       .map(censusIn)
       .some(hadQuorum)
   need(
-    [false, mayHold].some((holds) => followsRules({ ...facts.rules, ...ofClass }, census, majority, holds)),
+    [false, mayHold].some((holds) =>
+      followsRules({ ...facts.rules, ...ofClass }, census, decision.majority, holds),
+    ),
     noQuorum,
   )
+}
+
+/** A final attendance has everybody who could vote in the meeting, and those who had gone cast no vote there. */
+function checkGone({ attendance }, { decision, electors, advance, votes }, wrong) {
+  const { census, gone } = decision.outcome.attendance
+  const inAdvance = new Set(advance?.voters)
+  const attended = new Set(attendance.map(({ id }) => id))
+  const voters = new Set(votes?.filter(({ id, by }) => by === null && !inAdvance.has(id)).map(({ id }) => id))
+  need(census.present + census.represented + (census.advance ?? 0) >= electors.length - inAdvance.size, wrong)
+  need(
+    gone.every((id) => attended.has(id) && !voters.has(id)),
+    wrong,
+  )
+}
+
+/** Holds a question's quorum and voters against the rules and the record. `end` is the index after its result. */
+function checkQuestion(facts, poll, said, end) {
+  const { question, decision, electors, standing } = poll
+  const { number, census, barred } = decision
+  const of = `in ${quoted(question)} `
+  need(!poll.totals && !census.turnout, `${of}there is what only a long vote can have`)
+  const termsAfter = (n) => n + (said[n + 2]?.endsWith(' put this question without a quorum') ? 3 : 2)
+  const start = said.findIndex(
+    (line, n) =>
+      line === `A new poll has been posted for ${question}` &&
+      censusIn(said[n + 1]) &&
+      said[termsAfter(n)]?.startsWith(`Question ${number} `),
+  )
+  const noQuorum = `${of}the quorum is not that of the rules and the record`
+  need(start >= 0, noQuorum)
+  checkCensus(facts, decision, census, said, start + 1, noQuorum)
+  const { census: final = census, gone = [] } = decision.outcome?.attendance ?? {}
+  const namesGone = (line) => line.startsWith(`Question ${number}: had gone before it, and take no part: `)
+  const stated = said.findIndex((line, n) => n > start && n < end && namesGone(said[n - 1]) && censusIn(line))
+  need(stated >= 0 === (final !== census), noQuorum)
+  if (stated >= 0) {
+    checkCensus(facts, decision, final, said, stated, noQuorum)
+    need(final.entitled === census.entitled && final.members === census.members, noQuorum)
+    checkGone(facts, poll, noQuorum)
+  }
   if (census.members !== undefined) {
     const added = census.members - facts.opening?.members
     need(added >= 0 && added <= facts.rollChanges.filter(({ isEntitled }) => isEntitled).length, noQuorum)
@@ -591,11 +620,12 @@ function checkQuestion(facts, poll, said, end) {
     const unheld = facts.mandates.filter(({ holder }) => barred.includes(holder))
     const { presiding } = census
     const kept = facts.rules.advance?.byHolder === false ? (census.advanceVotes?.held ?? 0) : 0
-    need((census.advance ?? 0) <= (facts.advanceVoters?.length ?? 0), noQuorum)
-    const most = electors.length + barred.length + unheld.length + kept + (presiding ? 1 : 0)
+    need((final.advance ?? 0) <= (facts.advanceVoters?.length ?? 0), noQuorum)
+    // Somebody who had gone is represented if their proxy's holder was there.
+    const most = electors.length + barred.length + unheld.length + kept + gone.length + (presiding ? 1 : 0)
     const inClass = census.class && new Set(census.class.members)
     const size = Math.min(inClass?.size ?? Infinity, standing.roll.size)
-    need(census.entitled === size && census.present + census.represented <= most, noQuorum)
+    need(census.entitled === size && final.present + final.represented <= most, noQuorum)
     need(
       !inClass || (inClass.size === size && electors.every(({ id }) => inClass.has(id))),
       `${of}somebody of another class had a vote`,
@@ -1120,7 +1150,12 @@ function checkPoll(poll, { meeting, rules }) {
     voters <= papersOf(poll) && (!electors || areElectors()),
     `${of}the votes are not those of who could vote, once each`,
   )
-  const outcomes = decide(whole, choices, rules, !poll.standing)
+  // `checkQuestion` holds the final attendance against the record and the electors.
+  const { attendance } = outcome
+  const outcomes = decide(whole, choices, rules, !poll.standing).map((one) => ({
+    ...one,
+    ...(attendance && { attendance }),
+  }))
   const isRight = poll.standing
     ? same(outcomes, [...poll.superseded, outcome])
     : same(outcomes.at(-1), outcome)
@@ -1133,7 +1168,10 @@ function checkPoll(poll, { meeting, rules }) {
     : outcome.leastCast?.met === false || outcome.leastShares?.met === false
       ? '; too few votes were cast'
       : ''
-  return { verdict: verdictOf(answers, outcome) + why + rule, list, choices: own }
+  const gone = attendance
+    ? `; without ${attendance.gone.length} who had gone${attendance.census.quorate ? '' : ', and without a quorum'}`
+    : ''
+  return { verdict: verdictOf(answers, outcome) + why + gone + rule, list, choices: own }
 }
 
 /**

@@ -145,11 +145,12 @@ CREATE TABLE plenum.assembly (
   silence_noted_at timestamp with time zone,
   stayed_at timestamp with time zone,
   opened_board integer[],
+  former_board integer[],
   PRIMARY KEY (meeting_id)
 );
-CREATE TRIGGER note_delete AFTER DELETE ON plenum.assembly REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board}');
-CREATE TRIGGER note_insert AFTER INSERT ON plenum.assembly REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board}');
-CREATE TRIGGER note_update AFTER UPDATE ON plenum.assembly REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board}');
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.assembly REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board,former_board}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.assembly REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board,former_board}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.assembly REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board,former_board}');
 
 CREATE TABLE plenum.attendance (
   meeting_id bigint NOT NULL,
@@ -705,6 +706,8 @@ CREATE TABLE plenum.poll (
   correction text,
   is_time_up boolean NOT NULL DEFAULT false,
   is_majority_chosen boolean,
+  finding jsonb,
+  left_out jsonb,
   PRIMARY KEY (id),
   CHECK ((ended_at IS NULL) = (ending IS NULL)),
   CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),

@@ -410,6 +410,9 @@ export const associationSchema: DoorSchema = {
   insert into plenum.owed_rewrite (table_name)
   select unnest(array['plenum.identity', 'plenum.sign_in', 'plenum.activity', 'membership_membermeetingkey'])
   where exists (select from plenum.long_vote) and exists (select from plenum.sign_in union all select from plenum.identity)`,
+    187: `
+  select plenum.watch_table('plenum.assembly', '{meeting_id}',
+    '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after,opened_agenda,deleted_item,silent_since,silence_noted_at,stayed_at,opened_board,former_board}')`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

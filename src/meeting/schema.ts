@@ -415,6 +415,9 @@ const migrations: Migrations = {
   alter table plenum.postal_count add encrypts_up_to integer not null default 0`,
   184: withoutSecretsInFiles,
   185: 'alter table plenum.poll drop awaits_sleepers',
+  186: `
+  alter table plenum.poll add finding jsonb, add left_out jsonb;
+  alter table plenum.assembly add former_board integer[]`,
 }
 
 const site: ForeignTables = {

@@ -72,23 +72,24 @@ test('the minutes of a discharge name the voters who were taken off the board be
   }
 })
 
-test('a discharge bars the board of the opening, whoever is entered afterwards', async () => {
+test('a discharge bars the board of the opening and those who have lately left it, whoever is entered afterwards', async () => {
   const [, bo, cy] = members
   const items = [{ title: 'Discharge of the board', kind: 'motion' }]
   const { id, give, vote } = await prepareMeeting(club, { chair, items, rules })
   const boardOf = async () => (await readAssembly(club.db.sql, id)).parts.details.board
   await give({ type: 'open' })
-  await club.ok('PUT', '/board', { members: [bo] })
-  assert.deepEqual(await boardOf(), [chair, cy])
+  await club.ok('PUT', '/board', { members: [members[3]] })
+  assert.deepEqual(await boardOf(), [chair, bo, cy])
   assert.deepEqual(await club.ok('GET', '/board/discharges'), [])
   await give({ type: 'finish' })
   assert.equal(/taken off the board[^:]*: ([^.]+)/.exec((await signedMinutes(vote)).text)?.[1], 'Bo')
   await club.ok('PUT', '/board', { members: [chair, cy] })
 })
 
-test('a discharge bars nobody if no board was entered at the opening', async () => {
+test('a discharge bars nobody if no board was entered at the opening, or lately', async () => {
   const [, bo, cy] = members
   await club.ok('PUT', '/board', { members: [] })
+  await club.db.sql`update plenum.activity set done_at = done_at - interval '61 days'`
   const items = [{ title: 'Discharge of the board', kind: 'motion' }]
   const { id, give } = await prepareMeeting(club, { chair, items, rules })
   await give({ type: 'open' })

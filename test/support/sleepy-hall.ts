@@ -21,6 +21,8 @@ type Plan = {
   proxies?: number
   /** So many more members have lost their connection before the first vote. They have no phone here. */
   sleepers?: number
+  /** How those are checked in, if they are. */
+  sleepersWay?: string
   chairVotes?: boolean
   /** The place and the call. */
   details?: object
@@ -65,6 +67,11 @@ export async function openSleepyHall(t: TestContext, browser: Browser, plan: Pla
     ...voters
       .slice(plan.phones, plan.phones + proxies)
       .map((one) => ({ type: 'mandate', principal: meeting.user(one), holder: meeting.user(1) })),
+    ...(plan.sleepersWay ? voters.slice(plan.phones + proxies) : []).map((one) => ({
+      type: 'checkin',
+      user: meeting.user(one),
+      way: plan.sleepersWay,
+    })),
   )
   for (const one of voters.slice(plan.phones + proxies)) await (await meeting.join(one, v1)).reset()
   const desk = await visit(t, browser, house.nodes.at(-1), meeting, 0, {

@@ -11,7 +11,7 @@ import { until } from './until.ts'
 export const flat = (text: string): string => text.replaceAll(/\s+/g, ' ')
 
 export async function openSociety(flags: string[] = []) {
-  const { club, members, mails } = await openMailingClub(['-rate', '0', ...flags])
+  const { club, members, mails, takeMails } = await openMailingClub(['-rate', '0', ...flags])
   const more = ['Flo', 'Gus', 'Hal', 'Ida', 'Jo', 'Kit', 'Lu', 'Mo', 'Ned', 'Oda', 'Pat']
   const names = ['Ada', 'Bo', 'Cy', 'Di', 'Ed', ...more]
   const all = [...members, ...(await club.addMembers(more.map((name) => ({ name }))))]
@@ -89,5 +89,5 @@ export async function openSociety(flags: string[] = []) {
     }
   }
 
-  return { club, ids, names, mails, ageLog, handOutLinks, call, callByPost, read }
+  return { club, ids, names, mails, takeMails, ageLog, handOutLinks, call, callByPost, read }
 }

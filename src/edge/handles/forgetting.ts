@@ -33,7 +33,13 @@ function otherHomes(c: Context): SentKey[] {
 
 /** Deletes the oldest cookies of members' pages, if one more would be too many. Their links still work. */
 export function makeRoomForHome(c: Context, publicUrl: string | null): void {
-  deleteHomes(c, publicUrl, otherHomes(c).slice(0, 1 - maxHomes).slice(0, forgottenAtOnce))
+  deleteHomes(
+    c,
+    publicUrl,
+    otherHomes(c)
+      .slice(0, 1 - maxHomes)
+      .slice(0, forgottenAtOnce),
+  )
 }
 
 /**
@@ -52,7 +58,11 @@ export function forgetMember(
   const isLast = due.length === 0 && (homes.length <= forgottenAtOnce || from >= maxForgotten)
   for (const { meeting, key } of due) deleteKey(c, key, cookiePaths(publicUrl, meeting, key))
   // Pages take the room that the step's meetings leave.
-  deleteHomes(c, publicUrl, homes.slice(0, forgottenAtOnce + (isLast ? 0 : 2 * (forgottenAtOnce - due.length))))
+  deleteHomes(
+    c,
+    publicUrl,
+    homes.slice(0, forgottenAtOnce + (isLast ? 0 : 2 * (forgottenAtOnce - due.length))),
+  )
   if (!isLast) {
     query.set('forgotten', String(from + forgottenAtOnce))
     return c.body(null, 307, { ...privateHeaders, location: `?${query.toString()}` })

@@ -6,7 +6,19 @@ import { isFromOwnPage } from '../http/own-page.ts'
 import { isSame } from '../tokens/secret.ts'
 import { forgetMember, makeRoomForHome, type MeetingKey } from './forgetting.ts'
 import { addFormTokens, tokenField } from './form-tokens.ts'
-import { deleteCodeKey, formTokenOf, handleOf, hasOpenedLink, hasTypedCode, isHandle, keyBehind, provenKind, sendProbes, storeCodeKey, storeKey } from './key-cookie.ts'
+import {
+  deleteCodeKey,
+  formTokenOf,
+  handleOf,
+  hasOpenedLink,
+  hasTypedCode,
+  isHandle,
+  keyBehind,
+  provenKind,
+  sendProbes,
+  storeCodeKey,
+  storeKey,
+} from './key-cookie.ts'
 import { addressWith, belowPrefix, codePaths, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
 
 export type HandleDeps = Readonly<{

@@ -38,7 +38,8 @@ export function cookiePaths(publicUrl: string | null, meeting: string | null, ke
 }
 
 /** Where a browser sends the cookie of a typed code, whichever meeting that is for. */
-export const codePaths = (publicUrl: string | null): string[] => ['/meeting', '/join'].map((path) => belowPrefix(publicUrl, path))
+export const codePaths = (publicUrl: string | null): string[] =>
+  ['/meeting', '/join'].map((path) => belowPrefix(publicUrl, path))
 
 /** The request's address, relative to itself, with `other` in the key's place and `query` as its query. */
 export function addressWith(c: Context, place: KeyPlace, other: string, query: URLSearchParams): string {

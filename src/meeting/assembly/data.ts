@@ -11,6 +11,7 @@ import type {
   Decimal,
   Declaration,
   SharesCast,
+  SilentPeople,
   ThresholdResult,
 } from '../voting/data.ts'
 import type { Marking } from '../../counting/marks.ts'
@@ -135,6 +136,8 @@ export type Outcome = {
   assent?: true
   /** Set if the chair has declared it. Nothing was counted. */
   declared?: Declaration
+  /** Set if a chair has found that these people had `gone` before the vote. Its `census` then holds in place of the question's. */
+  attendance?: { census: Census; gone: MemberId[] }
 }
 
 /**
@@ -339,6 +342,7 @@ export type MissingData = {
   /** `connection` is that of the `holder`, if somebody else casts the member's vote. */
   people: { id: MemberId; name: string; connection: Connection; holder?: string }[]
   persons: MissingPersons
+  silent?: SilentPeople
 }
 
 /** The data of the parts' events, by event name. */

@@ -1,11 +1,14 @@
 import { nameIn } from '../voting/names.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Meeting } from '../model/view.ts'
+import { type Question, questionOf } from '../model/poll.ts'
+import { type InAssembly, isInAssembly, type Meeting } from '../model/view.ts'
 import type { Connection, MissingData, MissingPerson, MissingPersons } from './data.ts'
-import { isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
+import { hidesConnections, isHeldAfterCount } from '../parts/ballot/hidden-connections.ts'
 import { isSleeper, rightTo, sleepersFor } from '../voting/right.ts'
 import { hasArrived, isNotBack } from '../voting/census.ts'
 import { unboundIn } from '../voting/ledger.ts'
+import { stakeIn } from '../voting/final-attendance.ts'
+import { gaveNoSign, namedPeople, silentPeople, votesInHall } from '../voting/signs.ts'
 
 const maxListed = 30
 const maxPersons = 1000
@@ -42,11 +45,30 @@ export function missingPersons(meeting: Meeting): Map<MemberId, number> {
   return persons
 }
 
-/** Whether polls wait for somebody who is not back, or has no connection and is past their grace. Only such a person can be marked as gone. */
-export const mayHaveGone = (meeting: Meeting, person: MemberId): boolean =>
-  hasArrived(meeting.attendees.get(person))
+/**
+ * Whether somebody can be marked as gone. They have given no sign in the running question, or polls wait for them while they
+ * are not back, or have no connection and are past their grace.
+ */
+export function mayHaveGone(meeting: Meeting, person: MemberId): boolean {
+  const question = questionOf(meeting.poll)
+  if (question && gaveNoSign(question, person)) return true
+  return hasArrived(meeting.attendees.get(person))
     ? isHeldAfterCount(meeting, person)
     : isSleeper(meeting, person) || meeting.assembly?.parts.hall.has(person) === true
+}
+
+/** Those who gave no sign, and whom the end of the vote or the opening of its ballot box can take out. Tellers count the others. */
+export const silentOutsideHall = (meeting: InAssembly, question: Question): MemberId[] =>
+  silentPeople(meeting, question).filter((person) => !votesInHall(question, person))
+
+/** An open ballot box shows nothing of connections. */
+function silentIn(meeting: Meeting): Pick<MissingData, 'silent'> {
+  const question = questionOf(meeting.poll)
+  if (!question || !isInAssembly(meeting) || hidesConnections(meeting)) return {}
+  const silent = silentOutsideHall(meeting, question)
+  const stake = silent.length > 0 && stakeIn(meeting, question)
+  return stake ? { silent: { stake, people: namedPeople(meeting, silent) } } : {}
+}
 
 /** One row for each person, the absent first. The order of connections could tell in which order people voted. */
 export function personRows(meeting: Meeting, persons: ReadonlyMap<MemberId, number>): MissingPersons {
@@ -96,5 +118,6 @@ export function missingIn(meeting: Meeting): MissingData | null {
     lost: lost.length,
     people: [...lost, ...others].slice(0, maxListed),
     persons: personRows(meeting, missingPersons(meeting)),
+    ...silentIn(meeting),
   }
 }

@@ -17,6 +17,7 @@ import { ChosenElection, hasTerms, readTerms } from './terms.ts'
 import { fault, invalid, missing } from '../model/rejections.ts'
 import { purposes } from '../voting/words.ts'
 import { maxPapersEach } from '../voting/several-papers.ts'
+import { GoneField } from '../parts/hall/protocol.ts'
 
 const maxReason = 500
 const maxExtension = 30
@@ -120,9 +121,6 @@ export const countersignFields = v.object({
 })
 
 export const PollField = v.object({ poll: v.exactOptional(idField(invalid('poll'))) })
-export const GoneField = v.object({
-  gone: v.exactOptional(v.array(idField(invalid('gone')), invalid('gone'))),
-})
 export const EndFields = v.object({
   to: v.exactOptional(v.picklist(['count', 'giveup'], invalid('to'))),
   ...GoneField.entries,

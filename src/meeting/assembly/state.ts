@@ -280,6 +280,9 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'timeUp':
       if (poll) poll.isTimeUp = true
       return
+    case 'attendanceFound':
+      if (poll) poll.finding = fact.finding
+      return
     case 'pollExtended':
       if (poll) moveDeadline(poll, now + fact.endsInMs, fact.isLastCall)
       return

@@ -1,4 +1,5 @@
-// After a secret count, those who are not connected stay attendees for a while. No quorum may rest on that.
+// After a secret count, those who are not connected stay attendees for a while. Without a count nobody is asked about
+// them, so no declaration or assent may rest on that.
 
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { refuse } from '../model/rejections.ts'
@@ -19,7 +20,7 @@ const heldVoters = (meeting: Meeting): Attendee[] =>
     .filter(hasArrived)
 
 /** A copy of a meeting between two votes, as it would be if these had departed. */
-function without(meeting: Meeting, people: readonly Attendee[]): Meeting {
+export function without(meeting: Meeting, people: readonly Attendee[]): Meeting {
   const attendees = new Map(meeting.attendees)
   for (const { id } of people) attendees.delete(id)
   const { assembly } = meeting

@@ -214,6 +214,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
             given.flatMap(({ principal, holder }) => [principal, holder]),
           )
     }
+    case 'attendanceFound':
     case 'timeUp':
     case 'rulesSet':
     case 'advanceRead':

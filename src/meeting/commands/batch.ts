@@ -160,7 +160,7 @@ export function decideRun(
       return decisionOf(made, 1, [{ type: 'cast', job: first, results }])
     }
     case 'openUrn': {
-      const counted = countUrn(meeting, first.poll, first.opened)
+      const counted = countUrn(meeting, first.poll, first.opened, now)
       const results = [counted ? 'cast' : 'closed'] as const
       return decisionOf(counted ?? change({ lines: [] }), 1, [{ type: 'cast', job: first, results }])
     }
@@ -424,6 +424,7 @@ export function factsOf(
       casters: [],
       ...(assembly.hall && { hall: assembly.hall }),
       ...(assembly.held && { held: assembly.held }),
+      ...(assembly.leftOut && { leftOut: assembly.leftOut }),
       ...(committed.keys && {
         secret: { ...committed.keys, ...newSecret(write.openPoll.minutes, assembly.terms) },
       }),

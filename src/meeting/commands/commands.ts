@@ -6,8 +6,6 @@ import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../ass
 import { noteOnPutting } from '../parts/agenda/terms-acts.ts'
 import { sameQuestionMs } from '../voting/repeat.ts'
 import { putToMeeting } from '../assembly/questions.ts'
-import { endDemanded } from '../parts/declared/effects.ts'
-import { settleAdvance, settledLines } from '../voting/advance.ts'
 import { nameIn } from '../voting/names.ts'
 import { voteRefusal, awaitsHall } from '../voting/right.ts'
 import { decideInPart, rightFor } from '../assembly/parts.ts'
@@ -32,15 +30,22 @@ import { revokeForLate } from '../parts/hall/late.ts'
 import { hasOffice, type Role } from '../parts/office/data.ts'
 import { castVote, endingLines, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
-import { closingLines } from '../voting/question.ts'
-import { outcomeOf } from '../voting/poll.ts'
+import { recordFinding } from '../voting/final-attendance.ts'
+import { countQuestion } from './count.ts'
 import { onlyPrepares } from './organisers.ts'
 import { isClerk } from '../../secretariat/organiser-id.ts'
 import { beginTypingUp, isTypedUp } from '../parts/details/typed-up.ts'
 import { withVisitorsForgotten } from '../voting/sleepers.ts'
 import { setDeadline } from '../voting/deadline.ts'
 import { unsureQuorumRefusal } from '../assembly/unsure-quorum.ts'
-import { goOnWithoutAbsent, markGoneBetween, startWithoutSleepers } from './going-on.ts'
+import {
+  findMissing,
+  goOnWithoutAbsent,
+  markGoneBetween,
+  markGoneInHall,
+  startWithoutSleepers,
+  withoutMarked,
+} from './going-on.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -74,6 +79,11 @@ function adjourns(given: PartCommand): boolean {
   if (given.part !== 'sittings' || isRejection(given.command)) return false
   const { command } = given
   return command.type === 'adjourn' || (command.type === 'wasadjourned' && command.yes)
+}
+
+function goneFromHall(given: PartCommand): MemberId[] | undefined {
+  if (given.part !== 'hall' || isRejection(given.command)) return undefined
+  return given.command.type === 'confirmcount' ? given.command.gone : undefined
 }
 
 /**
@@ -171,11 +181,11 @@ export function decide(
       return isRejection(opened) ? opened : withVisitorsForgotten(meeting, opened, now)
     }
     case 'finish':
-      return finish(meeting, by)
+      return finish(meeting, by, now)
     case 'newPoll':
       return openPoll(meeting, by, command.draft, now)
     case 'abortPoll':
-      return meeting.poll ? endPoll(meeting.poll, 'aborted', meeting) : noPoll
+      return meeting.poll ? endPoll(meeting.poll, 'aborted', meeting, now) : noPoll
     case 'kick':
       return kick(meeting, by, command.target)
     case 'endPoll':
@@ -189,13 +199,20 @@ export function decide(
     case 'ballot': {
       const decided = decideBallot(meeting, by, command.command)
       if (isRejection(decided) || command.command.type !== 'openUrn' || !meeting.poll) return decided
-      return both(goOnWithoutAbsent(meeting, by, meeting.poll, command.command.gone), decided)
+      const { gone } = command.command
+      const opened = both(goOnWithoutAbsent(meeting, by, meeting.poll, gone), decided)
+      const finding = findMissing(meeting, by, gone)
+      return finding ? both(opened, recordFinding(meeting.poll.id, finding)) : opened
     }
     case 'assembly':
       return decideAssembly(meeting, by, command.command)
-    case 'part':
+    case 'part': {
       if (adjourns(command) && isTieOpen(meeting)) return tieFirst
-      return isInAssembly(meeting) ? decideInPart(meeting, by, command, now) : noRules
+      if (!isInAssembly(meeting)) return noRules
+      const decided = decideInPart(meeting, by, command, now)
+      const gone = goneFromHall(command)
+      return gone && !isRejection(decided) ? both(markGoneInHall(meeting, by, gone), decided) : decided
+    }
   }
 }
 
@@ -224,7 +241,7 @@ function openToTypeUp(meeting: Meeting, by: Attendee): Change | Rejection {
   return isRejection(begun) ? begun : both(opened, begun)
 }
 
-function finish(meeting: Meeting, by: Attendee): Change | Rejection {
+function finish(meeting: Meeting, by: Attendee, now: Millis): Change | Rejection {
   const { state, poll } = meeting
   if (state === 'finished') return refuse('alreadyFinished')
   if (state === 'pending') return refuse('notOpen')
@@ -232,7 +249,7 @@ function finish(meeting: Meeting, by: Attendee): Change | Rejection {
   if (questionOf(poll)) return refuse('voteUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
-    poll ? endPoll(poll, 'finished', meeting) : change({ lines: [] }),
+    poll ? endPoll(poll, 'finished', meeting, now) : change({ lines: [] }),
     isInAssembly(meeting) ? closeItem(meeting, by) : change({ lines: [] }),
   )
   return {
@@ -269,9 +286,18 @@ function openPoll(
   const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
-  const put = putToMeeting(meeting, by, assembly, plain)
+  // Where latecomers have no vote, sleepers lose theirs as the question is put.
+  const skipsSleepers = !assembly.declared && !meeting.assembly?.rules.latecomersVote
+  const put = putToMeeting(
+    skipsSleepers ? withoutMarked(meeting, assembly.gone) : meeting,
+    by,
+    assembly,
+    plain,
+  )
   if (isRejection(put)) return put
+  const isUncounted = assembly.declared !== undefined || assembly.manner === 'assent'
   const unsure =
+    isUncounted &&
     put.question.terms.census.quorate &&
     unsureQuorumRefusal(meeting, (without) =>
       putToMeeting(without, by, { ...assembly, anyway: false }, plain),
@@ -289,12 +315,8 @@ function openPoll(
     },
     { type: 'quorumRecorded', quorate },
   )
-  const ended =
-    meeting.assembly && endDemanded({ ...meeting, assembly: meeting.assembly }, put.question.terms)
-  const whole = ended ? both(opened, ended) : opened
-  // Where latecomers have no vote, sleepers lose theirs as the question is put.
-  if (assembly.declared || meeting.assembly?.rules.latecomersVote) return whole
-  return both(whole, startWithoutSleepers(meeting, by, put.question.terms.number, assembly.gone))
+  if (!skipsSleepers) return opened
+  return both(opened, startWithoutSleepers(meeting, by, put.question.terms.number, assembly.gone))
 }
 
 /**
@@ -312,64 +334,55 @@ function endEarly(
   const phase = poll.secret?.phase
   if (to === 'giveup')
     return phase === 'closed'
-      ? withoutResult(meeting, poll, systemLine('keyGivenUp', { by: by.name }))
+      ? withoutResult(meeting, poll, systemLine('keyGivenUp', { by: by.name }), now)
       : refuse('urnNotWaiting')
   if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
   // It is counted as soon as a key arrives.
   if (to === 'count' && phase === 'closed') return change({ lines: [] })
-  if (poll.secret) return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting)
-  return both(goOnWithoutAbsent(meeting, by, poll, gone), endPoll(poll, 'ended', meeting))
+  if (poll.secret) return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting, now)
+  const finding = findMissing(meeting, by, gone)
+  const ended = endPoll(finding ? { ...poll, finding } : poll, 'ended', meeting, now)
+  return both(goOnWithoutAbsent(meeting, by, poll, gone), ended)
 }
 
-const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft): Change =>
-  both(change({ lines: [why] }), countPoll(poll, 'aborted', meeting))
+const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft, now: Millis): Change =>
+  both(change({ lines: [why] }), countPoll(poll, 'aborted', meeting, now))
 
 /**
  * Ends a poll. A sealed urn is first closed to await a teller's
  * key. If none opens it in time, the vote is void. So is one whose urn never took ballots.
  */
-export function endPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
-  if (ending === 'aborted') return countPoll(poll, ending, meeting)
+export function endPoll(poll: Poll, ending: PollEnding, meeting: Meeting, now: Millis): Change {
+  if (ending === 'aborted') return countPoll(poll, ending, meeting, now)
   const phase = poll.secret?.phase
-  if (phase === 'papers') return withoutResult(meeting, poll, systemLine('urnNeverOpened'))
-  if (phase === 'closed') return withoutResult(meeting, poll, systemLine('keysLost'))
-  return lockUrn(poll) ?? countPoll(poll, ending, meeting)
+  if (phase === 'papers') return withoutResult(meeting, poll, systemLine('urnNeverOpened'), now)
+  if (phase === 'closed') return withoutResult(meeting, poll, systemLine('keysLost'), now)
+  return lockUrn(poll) ?? countPoll(poll, ending, meeting, now)
 }
 
 /**
  * Ends a secret vote whose urn a teller's key has opened. Returns null if the vote was not waiting for that.
  */
-export function countUrn(meeting: Meeting, asked: number, opened: Opened): Change | null {
+export function countUrn(meeting: Meeting, asked: number, opened: Opened, now: Millis): Change | null {
   const found = readUrn(meeting, asked, opened)
   if (!found) return null
   const { poll, read } = found
   const areAllIn = poll.secret?.urn.size === papersOut(poll)
-  return both(read, countPoll(poll, areAllIn ? 'voted' : endingAtDeadline(poll), meeting))
+  return both(read, countPoll(poll, areAllIn ? 'voted' : endingAtDeadline(poll), meeting, now))
 }
 
-function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
-  const [counted, revoked] = [countVotes(poll, ending, meeting), revokeForLate(meeting, poll)]
+function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting, now: Millis): Change {
+  const [counted, revoked] = [countVotes(poll, ending, meeting, now), revokeForLate(meeting, poll)]
   return revoked ? both(counted, revoked) : counted
 }
 
-function countVotes(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
+function countVotes(poll: Poll, ending: PollEnding, meeting: Meeting, now: Millis): Change {
+  if (poll.kind !== 'plain' && ending !== 'aborted' && isInAssembly(meeting))
+    return countQuestion(meeting, poll, ending, now)
   const isSecret = poll.secret && { isSecret: true }
-  if (poll.kind === 'plain' || ending === 'aborted')
-    return change(
-      { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
-      { type: 'pollEnded', ending },
-    )
-  const { whole, settled } = settleAdvance(meeting, poll)
-  const ofAdvance = settled ? settledLines(poll, settled, (member) => nameIn(meeting, member) ?? '') : []
-  const outcome = outcomeOf(whole, meeting.assembly?.rules)
-  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? `member ${member}`
-  const closing = closingLines(whole, outcome, whole.mode === 'hidden' ? nameOf : null)
   return change(
-    {
-      lines: [...ofAdvance, ...endingLines(whole, ending, outcome), ...closing],
-      endPoll: { id: poll.id, ending, outcome, ...isSecret, ...(settled && { advance: settled }) },
-    },
-    { type: 'pollEnded', ending, outcome },
+    { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
+    { type: 'pollEnded', ending },
   )
 }
 

@@ -58,16 +58,16 @@ export function due(
     if (isAwaiting && hasMovableDeadline(poll) && closingOf(poll) <= now)
       return { names, change: noteTimeUp(poll) }
     // A vote in the hall takes the time that it takes.
-    if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', meeting) }
+    if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', meeting, now) }
     if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
-      return { names, change: endPoll(poll, endingAtDeadline(poll), meeting) }
+      return { names, change: endPoll(poll, endingAtDeadline(poll), meeting, now) }
     // The site has ended the meeting without knowing about the poll.
     const isSealed = poll.secret?.phase === 'closed'
-    if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', meeting) }
+    if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', meeting, now) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.secret
     if (!isAwaiting && (secret ? isFull(poll) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
-      return { names, change: endPoll(poll, 'voted', meeting) }
+      return { names, change: endPoll(poll, 'voted', meeting, now) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)
   if (closesAt === null || closesAt > now || postponed.has(closing)) return null

@@ -1,14 +1,18 @@
 // A chair goes on with a question although some people are absent, and says which of them have gone.
 
-import { mayHaveGone, missingPersons } from '../assembly/missing.ts'
+import { mayHaveGone, missingPersons, silentOutsideHall } from '../assembly/missing.ts'
+import { without } from '../assembly/unsure-quorum.ts'
 import { both, type Change, change } from '../model/change.ts'
 import { depart, leftLine } from '../model/departure.ts'
 import { listLines, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Poll } from '../model/poll.ts'
-import type { Meeting, Person } from '../model/view.ts'
+import { type Poll, questionOf } from '../model/poll.ts'
+import type { Finding } from '../model/question.ts'
+import { type Attendee, type InAssembly, isInAssembly, type Meeting, type Person } from '../model/view.ts'
 import { checkOut } from '../parts/hall/door.ts'
+import { offeredInHall } from '../parts/hall/gone.ts'
 import { hasArrived } from '../voting/census.ts'
+import { findingOf } from '../voting/final-attendance.ts'
 import { nameIn } from '../voting/names.ts'
 import { awaitedSleepers, lostVoters, sleepingVoters, stopAwaiting } from '../voting/sleepers.ts'
 
@@ -37,7 +41,7 @@ function markGone(
   const held = members
     .toSorted((one, other) => one - other)
     .flatMap((id) => meeting.attendees.get(id) ?? [])
-    .filter(hasArrived)
+    .filter((attendee) => hasArrived(attendee) && attendee.presence.type === 'away')
   const departed = depart(
     held.map((attendee) => ({ attendee, told: null, lost: false })),
     held.map(leftLine),
@@ -57,6 +61,13 @@ const skip = (meeting: Meeting, by: Person, number: number, sleepers: readonly M
 export const markGoneBetween = (meeting: Meeting, by: Person, gone?: readonly MemberId[]): Change =>
   markGone(meeting, by, lostVoters(meeting), { gone })
 
+/** The meeting without the attendees whom a chair marks as gone as a question starts. */
+export function withoutMarked(meeting: Meeting, gone: readonly MemberId[] = []): Meeting {
+  const marked = lostVoters(meeting).filter((person) => gone.includes(person) && mayHaveGone(meeting, person))
+  const leaving = marked.flatMap((person) => meeting.attendees.get(person) ?? [])
+  return leaving.length > 0 ? without(meeting, leaving) : meeting
+}
+
 /** For the start of a question in which latecomers have no vote. */
 export function startWithoutSleepers(
   meeting: Meeting,
@@ -68,6 +79,14 @@ export function startWithoutSleepers(
   return both(skipped, markGone(meeting, by, lostVoters(meeting), { gone, number }))
 }
 
+/** A chair's answer on those who gave no sign. Without `gone` nobody has been asked. */
+export function findMissing(meeting: Meeting, by: Attendee, gone?: readonly MemberId[]): Finding | undefined {
+  const question = questionOf(meeting.poll)
+  if (!gone || !question || !isInAssembly(meeting)) return undefined
+  const offered = silentOutsideHall(meeting, question)
+  return findingOf(meeting, question, by, { about: 'missing', offered, gone })
+}
+
 /** For the end of an open vote, and the opening of a ballot box. A plain poll has no number, and its lines name all who voted. */
 export function goOnWithoutAbsent(
   meeting: Meeting,
@@ -76,7 +95,15 @@ export function goOnWithoutAbsent(
   gone?: readonly MemberId[],
 ): Change {
   const missing = Array.from(missingPersons(meeting).keys())
-  if (poll.kind === 'plain') return markGone(meeting, by, missing, { gone })
+  if (poll.kind === 'plain' || !isInAssembly(meeting)) return markGone(meeting, by, missing, { gone })
   const skipped = skip(meeting, by, poll.number, awaitedSleepers(meeting, poll))
-  return both(skipped, markGone(meeting, by, missing, { gone, number: poll.number }))
+  const offered = Array.from(new Set([...missing, ...silentOutsideHall(meeting, poll)]))
+  return both(skipped, markGone(meeting, by, offered, { gone, number: poll.number }))
+}
+
+/** For the confirmation of the hall's count. */
+export function markGoneInHall(meeting: InAssembly, by: Person, gone?: readonly MemberId[]): Change {
+  const question = questionOf(meeting.poll)
+  const offered = question ? offeredInHall(meeting, question) : []
+  return markGone(meeting, by, offered, { gone, number: question?.number })
 }

@@ -158,12 +158,13 @@ function isOwnAct(incident: Happening, { id, ownMember }: Attendee): boolean {
 /** Adds a command's acts and incidents to its change. A meeting without rules has no minutes, and so has neither. */
 export function withActs(meeting: Meeting, by: Attendee, { write, facts }: Change): Change {
   if (!isInAssembly(meeting)) return { write, facts }
-  const incidents = finders
+  const ofCommand = finders
     .flatMap((find) => find(meeting, write, by.name))
     .filter((incident) => !isOwnAct(incident, by))
     .map((incident) => ({ ...incident, ids: { byId: by.id } }))
+  const incidents = [...(write.incidents ?? []), ...ofCommand]
   const found = [...(write.acts ?? []), ...countActs(meeting, write)]
-  const acts = found.map((act) => ({ ...act, by: by.name, byId: by.id }))
+  const acts = found.map((act) => (act.by === undefined ? { ...act, by: by.name, byId: by.id } : act))
   return {
     write: {
       ...write,

@@ -22,6 +22,8 @@ import { forgetRanges, rememberRange } from './forwarded.ts'
 import { sameQuestionMs } from '../voting/repeat.ts'
 import { boundTo, enterCast } from '../voting/ledger.ts'
 import { hiddenAfterCountMs, hidesConnections } from '../parts/ballot/hidden-connections.ts'
+import { hasArrived } from '../voting/census.ts'
+import { signsAtStart } from '../voting/signs.ts'
 
 /** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
@@ -160,6 +162,7 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   if (fact.type === 'vanished' || fact.type === 'pollOpened' || fact.type === 'pollEnded')
     countAssembly(meeting, now)
   if (isInAssembly(meeting)) applyToParts(meeting, fact, now)
+  for (const person of signsIn(meeting, fact)) meeting.poll?.signs?.set(person, true)
   if (fact.type === 'part' && fact.part === 'hall')
     countAssembly(meeting, now, fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added)
   if (fact.type !== 'part' || fact.part !== 'sittings') return
@@ -167,6 +170,15 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
     lookAt(meeting, [fact.fact.member])
     countAssembly(meeting, now, [fact.fact.member])
   } else if (fact.fact.type !== 'attended') countAssembly(meeting, now)
+}
+
+/** The people of whom a fact shows that they are there. Nothing may depend on who reconnects to an open ballot box. */
+function signsIn(meeting: Meeting, fact: Fact): MemberId[] {
+  if (fact.type === 'joined')
+    return hidesConnections(meeting) ? [] : fact.people.filter(hasArrived).map(({ id }) => id)
+  if (fact.type !== 'part') return []
+  if (fact.part === 'sittings' && fact.fact.type === 'back') return [fact.fact.member]
+  return fact.part === 'hall' && fact.fact.type === 'checkedIn' && fact.fact.way ? [fact.fact.member] : []
 }
 
 function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
@@ -284,7 +296,10 @@ function goAway(meeting: Meeting, people: FactOf<'away'>['people'], until: Milli
 function openPoll(meeting: Meeting, opened: FactOf<'pollOpened'>['poll'], now: Millis): void {
   const poll = unpackPoll({ ...opened, votes: [] }, meeting.assembly?.roll ?? null, now)
   meeting.poll = poll
-  if (poll.kind !== 'plain') meeting.assembly?.questions.set(poll.id, poll.number)
+  if (poll.kind !== 'plain') {
+    meeting.assembly?.questions.set(poll.id, poll.number)
+    poll.signs = signsAtStart(meeting)
+  }
   meeting.awaited = awaitedIn(meeting)
 }
 

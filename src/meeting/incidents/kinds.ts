@@ -206,6 +206,8 @@ export const incidentKinds = {
     byOfficer,
   ),
   enteredVoteChanged: kind<Member & By & { number: number; question: string }>(byOfficer),
+  // Only if it has changed the verdict or the quorum of the question `number`.
+  takenOut: kind<Member & By & Represented & { number: number; question: string }>(byOfficer),
   letBack: kind<Member & By>(byOfficer),
   // `holder` is the new one, or the last one of a proxy that is ended. Before the opening, the proxy's own mail tells it.
   proxyRecorded: kind<

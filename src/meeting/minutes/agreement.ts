@@ -123,7 +123,7 @@ function faultOfQuestion(
     )
   if (poll.totals || poll.decision?.census.turnout) return 'it has what only a long vote can have'
   const start = startOf(poll, texts)
-  if (start === null || !isQuorumRight(facts, poll, texts, start))
+  if (start === null || !isQuorumRight(facts, poll, texts, { start, end }))
     return 'its quorum is not that of the rules and the record'
   return faultOfRules(poll, texts) ?? faultOfVoters(facts, poll, texts.slice(start), end - start)
 }

@@ -1,7 +1,7 @@
 // Round a table, whoever has entered a decision can change it until their next one. All who sit there saw the hands.
 
 import { maxAtTable } from '../parts/hall/data.ts'
-import { verdictOf } from '../voting/verdict.ts'
+import { finalCensus, verdictOf } from '../voting/verdict.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 
 /** Null unless it is a motion whose outcome is only an officer's statement. */
@@ -9,7 +9,7 @@ function enteredOutcome({ decision, demands, advance }: MinutesPoll): string | n
   if (decision?.kind !== 'motion' || !decision.outcome || decision.bloc || demands || advance) return null
   const { manner, census, outcome } = decision
   const isEntered = (manner === 'hands' || manner === 'declared') && census.present <= maxAtTable
-  return isEntered ? `${verdictOf(decision, outcome).type} ${census.quorate}` : null
+  return isEntered ? `${verdictOf(decision, outcome).type} ${finalCensus(census, outcome).quorate}` : null
 }
 
 const isOwnSlip = ({ annulled, by }: MinutesPoll): boolean => annulled?.slipBy === by.id

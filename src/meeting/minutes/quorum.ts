@@ -109,21 +109,24 @@ function isStated(census: Census, line: string | undefined): boolean {
 function hasPeople(
   { mandates, rules, advanceVoters = [] }: MinutesFacts,
   { decision, electors, standing }: MinutesPoll,
+  counted: Census,
 ): boolean {
   if (!decision || !electors || !standing) return true
   const { census, barred } = decision
   const unheld = mandates.filter(({ holder }) => barred.includes(holder)).length
   const { presiding } = census
   const kept = rules.advance?.byHolder === false ? (census.advanceVotes?.held ?? 0) : 0
+  // Somebody who had gone is represented if their proxy's holder was there.
+  const gone = decision.outcome?.attendance?.gone.length ?? 0
   const inClass = census.class && new Set(census.class.members)
   return (
     census.entitled === (inClass?.size ?? standing.roll.size) &&
     census.entitled <= standing.roll.size &&
     (!presiding || rules.castingVoteOnly === true) &&
     electors.every(({ id }) => id !== presiding?.member && inClass?.has(id) !== false) &&
-    (census.advance ?? 0) <= advanceVoters.length &&
-    census.present + census.represented <=
-      electors.length + barred.length + unheld + kept + (presiding ? 1 : 0)
+    (counted.advance ?? 0) <= advanceVoters.length &&
+    counted.present + counted.represented <=
+      electors.length + barred.length + unheld + kept + gone + (presiding ? 1 : 0)
   )
 }
 
@@ -134,19 +137,61 @@ function hasMembers({ opening, rollChanges }: MinutesFacts, { members }: Census)
   return added >= 0 && added <= rollChanges.filter(({ isEntitled }) => isEntitled).length
 }
 
-/** `start` is the index of the line with which the question was put. */
+/** Whether a final attendance has everybody who could vote in the meeting, and those who had gone cast no vote there. */
+function leavesOutOnly(
+  { attendance }: MinutesFacts,
+  { electors = [], advance, votes }: MinutesPoll,
+  { present, represented, advance: byAdvance = 0 }: Census,
+  gone: readonly number[],
+): boolean {
+  const inAdvance = new Set<number | undefined>(advance?.voters)
+  const attended = new Set(attendance.map(({ id }) => id))
+  const voters = new Set(votes?.flatMap(({ id, by }) => (by === null && !inAdvance.has(id) ? id : [])))
+  return (
+    present + represented + byAdvance >= electors.length - inAdvance.size &&
+    gone.every((id) => attended.has(id) && !voters.has(id))
+  )
+}
+
+/** `start` is the index of the line with which the question was put, and `end` that after its result. */
 export function isQuorumRight(
   facts: MinutesFacts,
   poll: MinutesPoll,
   texts: readonly string[],
-  start: number,
+  { start, end }: Readonly<{ start: number; end: number }>,
 ): boolean {
   if (!poll.decision) return true
-  const { census, majority } = poll.decision
-  const rules = census.class ? rulesOfClass(facts.rules, census.entitled) : facts.rules
-  const own = underRules(rules, census)
-  if (!own || !isStated(census, texts[start + 1]) || !hasPeople(facts, poll) || !hasMembers(facts, census))
+  const { census, outcome, number } = poll.decision
+  if (!followsRules(facts, poll.decision, census, texts, start + 1) || !hasMembers(facts, census))
     return false
+  const namesGone = (text: string): boolean =>
+    text.startsWith(`Question ${number}: had gone before it, and take no part: `)
+  const stated = texts.findIndex(
+    (text, n) => n > start && n < end && namesGone(texts[n - 1] ?? '') && statedIn(text) !== null,
+  )
+  if (!outcome?.attendance) return stated < 0 && hasPeople(facts, poll, census)
+  const { census: final, gone } = outcome.attendance
+  return (
+    stated >= 0 &&
+    final.entitled === census.entitled &&
+    final.members === census.members &&
+    followsRules(facts, poll.decision, final, texts, stated) &&
+    hasPeople(facts, poll, final) &&
+    leavesOutOnly(facts, poll, final, gone)
+  )
+}
+
+/** Whether a census of a question is that of the line at `position`, and has the quorum that the rules give it. */
+function followsRules(
+  facts: MinutesFacts,
+  { census: { class: only }, majority }: Required<MinutesPoll>['decision'],
+  census: Census,
+  texts: readonly string[],
+  position: number,
+): boolean {
+  const rules = only ? rulesOfClass(facts.rules, census.entitled) : facts.rules
+  const own = underRules(rules, census)
+  if (!own || !isStated(census, texts[position])) return false
   const follows = (quorate: boolean): boolean =>
     (!hasSharesQuorum(majority) || own.shares !== undefined) &&
     isSameQuorum({ ...own, ...quorumFor(majority, { ...own, quorate }, countedIn(own)) }, census)
@@ -159,9 +204,9 @@ export function isQuorumRight(
     const hasShares = stated.shares !== undefined && (!bound || reaches(millionths(stated.shares), bound))
     return stated.quorate || (Number(stated.here) >= usual && (Number(stated.needed) > usual || hasShares))
   }
-  const lapse = texts.lastIndexOf(systemLine('quorumLapsed').text, start)
+  const lapse = texts.lastIndexOf(systemLine('quorumLapsed').text, position)
   return (
     follows(own.quorate) ||
-    (rules.quorum?.at === 'opening' && texts.slice(lapse + 1, start).some(hadQuorum) && follows(true))
+    (rules.quorum?.at === 'opening' && texts.slice(lapse + 1, position).some(hadQuorum) && follows(true))
   )
 }

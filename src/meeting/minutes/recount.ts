@@ -69,6 +69,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   const words = decision.wordings ? outcome.carried && decision.wordings[outcome.winner ?? -1] : decision.text
   const verdict =
     verdictText(answers, decision, outcome) +
+    (outcome.attendance ? attendanceText(outcome.attendance) : '') +
     (elects ? `; elected: ${elects}` : '') +
     (words ? `; on the words: ${printable(words)}` : '')
   const counted = { ...decision, answers, outcome: stored.at(-1) ?? outcome }
@@ -202,12 +203,16 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 function outcomesOf(
   poll: MinutesPoll,
   decision: Decision,
-  { tiebreak, election: elected }: Outcome,
+  { tiebreak, election: elected, attendance }: Outcome,
   { ballots, electorate, ties, facts }: Weighed & { ties: Ties; facts: MinutesFacts },
 ): Outcome[] {
   const { election, majority, roles } = decision
   const terms = { ...decision, answers: poll.answers }
-  const first = decide(terms, ballots, electorate, { rules: facts.rules, ties })
+  // `isQuorumRight` holds the final attendance against the record and the electors.
+  const first = {
+    ...decide(terms, ballots, electorate, { rules: facts.rules, ties }),
+    ...(attendance && { attendance }),
+  }
   if (first.assent) return roles && couldCarry(terms, electorate) ? [first] : []
   if (!election) {
     const isAllowed =
@@ -231,6 +236,9 @@ function outcomesOf(
   }
   return outcomes
 }
+
+const attendanceText = ({ gone, census }: Required<Outcome>['attendance']): string =>
+  `; without ${gone.length} who had gone${census.quorate ? '' : ', and without a quorum'}`
 
 /** What the count alone has come to. */
 function verdictText(answers: readonly string[], decision: Decision, outcome: Outcome): string {

@@ -1,4 +1,4 @@
-import type { Adjournment, MinutesFacts, MinutesPoll, Silence, Stay } from './facts.ts'
+import type { Adjournment, Attendee, MinutesFacts, MinutesPoll, Silence, Stay } from './facts.ts'
 import { atPlace, heldOf } from './restated/held.ts'
 
 export const isPutAfter = ({ afterPoll = 0 }: Pick<Adjournment, 'afterPoll'>, poll: MinutesPoll): boolean =>
@@ -17,16 +17,20 @@ export const pausesIn = ({ adjournments = [], silences = [] }: MinutesFacts): Pa
 export const pauseBefore = (facts: MinutesFacts, poll: MinutesPoll): Pause | undefined =>
   pausesIn(facts).findLast((one) => isPutAfter(one, poll))
 
-/** The day of a poll's sitting, as YYYY-MM-DD; null unless the meeting sat on several. A day that an officer has given holds for all. */
-export function sittingDay(facts: MinutesFacts, poll: MinutesPoll): string | null {
-  if (facts.typedUp || facts.restated?.hasDay) return null
-  const first = heldOf(facts).day
-  function dayAfter(one?: Pause): string {
-    const goesOn = one && ('by' in one ? one.at : one.resumed)
-    return goesOn ? atPlace(facts)(goesOn).slice(0, 10) : first
-  }
-  return pausesIn(facts).some((one) => dayAfter(one) !== first) ? dayAfter(pauseBefore(facts, poll)) : null
+function dayAfter(facts: MinutesFacts, pause?: Pause): string {
+  const goesOn = pause && ('by' in pause ? pause.at : pause.resumed)
+  return goesOn ? atPlace(facts)(goesOn).slice(0, 10) : heldOf(facts).day
 }
+
+/** The days on which a meeting sat, as YYYY-MM-DD. A day that an officer has given holds for all. */
+export function sittingDays(facts: MinutesFacts): string[] {
+  const pauses = facts.typedUp || facts.restated?.hasDay ? [] : pausesIn(facts)
+  return [...new Set([undefined, ...pauses].map((pause) => dayAfter(facts, pause)))]
+}
+
+/** The day of a poll's sitting; null unless the meeting sat on several. */
+export const sittingDay = (facts: MinutesFacts, poll: MinutesPoll): string | null =>
+  sittingDays(facts).length > 1 ? dayAfter(facts, pauseBefore(facts, poll)) : null
 
 function endedBy(stay: Stay, { at, resumed = at }: Adjournment): Stay[] {
   const went = stay.went === null ? Infinity : Date.parse(stay.went)
@@ -34,8 +38,18 @@ function endedBy(stay: Stay, { at, resumed = at }: Adjournment): Stay[] {
   return Date.parse(stay.came) <= Date.parse(at) ? [{ ...stay, went: at }] : []
 }
 
+/** Whoever was found to have gone before a vote was there until its start at the latest. */
+function endedBefore(stay: Stay, { opened }: MinutesPoll): Stay {
+  const went = stay.went === null ? Infinity : Date.parse(stay.went)
+  return Date.parse(stay.came) <= Date.parse(opened) && went > Date.parse(opened)
+    ? { ...stay, went: opened }
+    : stay
+}
+
 /** Somebody's stays, for printing. One that did not outlast a break that was stated afterwards ends at the stated time. */
-export function staysAsStated({ adjournments = [] }: MinutesFacts, stays: Stay[]): Stay[] {
+export function staysAsStated({ adjournments = [], polls }: MinutesFacts, attendee: Attendee): Stay[] {
+  const missed = polls.filter(({ decision }) => decision?.outcome?.attendance?.gone.includes(attendee.id))
+  const stays = attendee.stays.map((stay) => missed.reduce(endedBefore, stay))
   const stated = adjournments
     .filter(({ statedBy }) => statedBy !== undefined)
     .reduce((left, one) => left.flatMap((stay) => endedBy(stay, one)), stays)

@@ -6,6 +6,7 @@ import type { Annulment, Census, Choice, Mandate, Outcome } from '../assembly/da
 import type { DisconnectWord } from './disconnects.ts'
 import type { PartFact } from './parts.ts'
 import type { PollEnding, PackedPoll } from './poll.ts'
+import type { Finding } from './question.ts'
 import type { Countersigned, InUrn, Paper, Teller } from './secret.ts'
 import type { MeetingState, NotBack, Person } from './view.ts'
 
@@ -110,6 +111,7 @@ export type AssemblyFact =
   | { type: 'electorsJoined'; members: MemberId[] }
   | { type: 'pollExtended'; endsInMs: number; isLastCall?: true }
   | { type: 'timeUp' }
+  | { type: 'attendanceFound'; finding: Finding }
   | { type: 'tieBroken'; outcome: Outcome }
   | { type: 'annulled'; poll: number; annulled: Annulment }
   | { type: 'paperDrawn'; paper: Paper }

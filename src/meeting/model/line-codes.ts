@@ -270,6 +270,7 @@ export const lineCodes = {
   noPaper: poll('Question {number:n}: no paper: {people:list}'),
   notAwaited: poll('Connection lost, and passed over by {by} in question {number:n}: {people:list}'),
   markedGone: poll('Marked as gone by {by} in question {number:n}: {people:list}'),
+  takenOut: poll('Question {number:n}: had gone before it, and take no part: {people:list}'),
   markedGoneBetween: poll('Marked as gone by {by}: {people:list}'),
   pollResumed: poll('Question {number:n}: the server was interrupted, so the vote lasts another minute'),
   lastCall: poll('The urn of question {number:n} is about to be closed'),

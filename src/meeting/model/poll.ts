@@ -1,7 +1,7 @@
 import type { Millis } from '../../hub/telling.ts'
 import type { Choice, Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
 import type { MemberId } from './member.ts'
-import type { QuestionDraft, PackedQuestion } from './question.ts'
+import type { Finding, QuestionDraft, PackedQuestion, Signs } from './question.ts'
 import type { Ledger } from './ledger.ts'
 import type { SecretVote } from './secret.ts'
 import type { HallVote } from '../voting/data.ts'
@@ -34,6 +34,10 @@ type Running = {
   loadedAt?: Millis
   /** The members whose votes it waits for, although they are not in the ledger yet. */
   expected?: Set<MemberId>
+  /** The members whose votes in advance cannot count in it, and so make no quorum. */
+  leftOut?: MemberId[]
+  signs?: Signs
+  finding?: Finding
 }
 
 /** A running poll that rules decide. */

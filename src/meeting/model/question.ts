@@ -24,6 +24,17 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   advanceKnown?: boolean
 }
 
+/** Everybody who has counted as there during a question, and whether they have connected or been checked in since its start. */
+export type Signs = Map<MemberId, boolean>
+
+/** What chairs have said in a running question about those who gave no sign. */
+export type Finding = {
+  /** The chair who was shown those whose votes are `missing`, and the one who was shown those in the `hall`. */
+  askedBy: { missing?: string; hall?: string }
+  /** `votes` are the members whose votes go with that person. */
+  gone: { member: MemberId; by: string; byId: MemberId; votes: MemberId[] }[]
+}
+
 /** The terms and the ledger of a question, as plain data. `casters`: for each vote cast by proxy, who cast it. */
 export type PackedQuestion = QuestionTerms & {
   electors: MemberId[]
@@ -33,6 +44,9 @@ export type PackedQuestion = QuestionTerms & {
   secret?: PackedSecret
   hall?: HallVote
   held?: HeldVotes
+  leftOut?: MemberId[]
+  signs?: [MemberId, boolean][]
+  finding?: Finding
   isTimeUp?: true
 }
 
@@ -48,5 +62,6 @@ export type Put = {
   electors: Elector[]
   hall?: HallVote
   held?: HeldVotes
+  leftOut?: MemberId[]
   incidents?: Happening[]
 }

@@ -223,7 +223,7 @@ export const refusalCodes = {
   ),
   quorumUnsure: forPeople(
     'The quorum depends on people who are not connected: {names}',
-    '`newpoll` within 90 seconds of a secret count: wait for them, or send `gone`',
+    'a declaration or assent within 90 seconds of a secret count: wait for them, or send `gone`',
     { label: 'The quorum depends on people who are not connected' },
   ),
   adjourned: forPeople(
@@ -318,6 +318,11 @@ export const refusalCodes = {
   ),
   nothingToCount: forPeople('Nobody votes in the hall on this question', '`papercount`, `confirmcount`'),
   notCounted: forPeople('A number of votes is a whole number, and not below 0', '`papercount`'),
+  tooFewStayed: forPeople(
+    'These are {papers:n} votes, but only {voters:n} can be cast in the hall without those who have gone',
+    '`confirmcount` with `gone`',
+    { label: 'More votes than voters who have stayed' },
+  ),
   tooManyPapers: forPeople(
     'These are {papers:n} votes, but only {voters:n} can be cast in the hall',
     '`papercount`',
@@ -709,7 +714,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   replaces: '`roll`: it is no id, or comes with `weight` or with `entitled` set to false',
   confirmed: '`roll`',
   isWorded: '`newpoll`',
-  gone: '`gone`, `newpoll`, `endpoll`, `openurn`: a list of ids',
+  gone: '`gone`, `newpoll`, `endpoll`, `openurn`, `confirmcount`: a list of ids',
   isMajorityChosen: '`newpoll`',
   online: '`door`',
   election:

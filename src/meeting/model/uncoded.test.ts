@@ -29,7 +29,7 @@ function allLines(): LineDraft[] {
     outcomeOf(decide(meetingOf(), ada, { type: 'newPoll', draft }, 0)),
     ...votes.map((one) => vote(polling, [one], 50_000).change),
     ...(['voted', 'time', 'aborted'] as const).map((ending) =>
-      endPoll(teaPoll([[3, 1]]), ending, meetingOf()),
+      endPoll(teaPoll([[3, 1]]), ending, meetingOf(), 0),
     ),
     outcomeOf(decide(meetingOf(), ada, { type: 'finish' }, 0)),
   ]
@@ -260,6 +260,7 @@ const ofAssembly = [
   'Bob raised a point of order',
   'Bob gave Eve a proxy (recorded by the operator)',
   'Bob took the proxy of Eve back (recorded by the operator)',
+  'Question 2: had gone before it, and take no part: Bob, Eve',
 ]
 
 const codeOf = (text: string): Said['code'] | null => saidIn(text)?.code ?? null

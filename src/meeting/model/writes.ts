@@ -9,7 +9,7 @@ import type { LineDraft } from './lines.ts'
 import type { MemberId } from './member.ts'
 import type { PartWrites } from './parts.ts'
 import type { PollDraft, PollEnding } from './poll.ts'
-import type { Elector, Put } from './question.ts'
+import type { Elector, Finding, Put } from './question.ts'
 import type { Checked, Countersigned, Paper, Teller } from './secret.ts'
 import type { MeetingState } from './view.ts'
 
@@ -77,6 +77,7 @@ export type AssemblyWrite = {
   /** The mandates whose changes by the operator are now in the record. */
   said?: Pick<Mandate, 'principal' | 'holder'>[]
   electors?: { poll: number; people: Elector[] }
+  finding?: { poll: number; finding: Finding }
   outcome?: { poll: number; outcome: Outcome }
   /** `motion` is the item whose text is again as it was moved. */
   annul?: { poll: number; annulled: Annulment; motion: number | null }
@@ -104,8 +105,15 @@ export type Write = {
   back?: MemberId[]
   ban?: { member: MemberId; by: MemberId }
   openPoll?: Omit<PollDraft, 'assembly'> & { by: MemberId; assembly?: Put }
-  /** `isSecret` is set for a secret vote, which has an urn. */
-  endPoll?: { id: number; ending: PollEnding; outcome?: Outcome; isSecret?: boolean; advance?: Settled }
+  /** `isSecret` is set for a secret vote, which has an urn. The members in `takenOut` are its electors no longer. */
+  endPoll?: {
+    id: number
+    ending: PollEnding
+    outcome?: Outcome
+    isSecret?: boolean
+    advance?: Settled
+    takenOut?: readonly MemberId[]
+  }
   votes?: { poll: number; cast: CastVote[] }
   assembly?: AssemblyWrite
   ballot?: BallotWrite

@@ -64,11 +64,11 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
 export const presentBoard = (sql: ISql): PendingQuery<Row[]> => sql`array(
   select member_id from plenum.group_member where group_id = (select id from plenum.member_group where is_board))`
 
-/** SQL for the members of the board who are invited to meeting `m`; null if there are none. Its opening fixes the board. */
+/** SQL for the members of the board who are invited to meeting `m`; null if there are none. Its opening fixes the board, and adds those who have lately left it. */
 export const invitedBoard = (sql: ISql): PendingQuery<Row[]> => sql`(
   select jsonb_agg(member_id order by member_id) from membership_membermeetingkey
   where meeting_id = m.id
-    and member_id = any(coalesce((select opened_board from plenum.assembly where meeting_id = m.id), ${presentBoard(sql)})))`
+    and member_id = any(coalesce((select opened_board || former_board from plenum.assembly where meeting_id = m.id), ${presentBoard(sql)})))`
 
 /** The titles of the meetings that have yet to discharge the board, and will bar whoever is on it by then. */
 export async function readDischarging(sql: ISql): Promise<string[]> {

@@ -8,13 +8,14 @@ import type { Annulment, Declaration, Election, Mandate, QuestionResult } from '
 import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import { tellOfAnnulledElection } from './annulled-election.ts'
+import { keepFormerBoard } from './sent/circumstances.ts'
 import { compareWithSent } from './sent/compare.ts'
 import { keepOpenedAgenda } from './sent/opened-agenda.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import type { HeldVotes } from '../model/advance.ts'
-import type { Elector, PackedQuestion, Put } from '../model/question.ts'
+import type { Elector, Finding, PackedQuestion, Put } from '../model/question.ts'
 import type { AssemblyWrite, MandateWrite, Write } from '../model/writes.ts'
 import { storedAdvance } from './advance.ts'
 import { forgetOpening } from './opening.ts'
@@ -81,6 +82,12 @@ export async function writeAssembly(
       await tx`
         update plenum.poll set outcome = ${json(outcome.outcome)}::text::jsonb where id = ${outcome.poll}`,
     )
+  if (write.finding)
+    await requireOne(
+      tx,
+      'plenum.poll',
+      await tx`update plenum.poll set finding = ${json(write.finding.finding)}::text::jsonb where id = ${write.finding.poll}`,
+    )
   if (write.annul) await annulPoll(tx, meeting, write.annul)
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
   if (write.timeUp !== undefined)
@@ -90,6 +97,7 @@ export async function writeAssembly(
   if (readRoll === 'fixed') {
     await compareWithSent(tx, meeting)
     await keepOpenedAgenda(tx, meeting)
+    await keepFormerBoard(tx, meeting)
   }
   return taken
 }
@@ -176,7 +184,7 @@ export async function insertElectors(tx: ISql, poll: number, all: readonly Elect
 export async function writeQuestion(
   tx: ISql,
   poll: number,
-  { terms, electors, hall, held }: Put,
+  { terms, electors, hall, held, leftOut }: Put,
 ): Promise<void> {
   const {
     number,
@@ -215,7 +223,8 @@ export async function writeQuestion(
         is_majority_chosen = ${terms.isMajorityChosen ?? null}::boolean,
         declared = ${terms.declared ? json(terms.declared) : null}::text::jsonb,
         correction = ${correction}::text, purpose = ${purpose}::text, subjects = ${subjects ? json(subjects) : null}::text::jsonb,
-        hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb
+        hall_totals = ${hallTotals}::boolean, items = ${items}::int[], held = ${held ? json(held) : null}::text::jsonb,
+        left_out = ${leftOut ? json(leftOut) : null}::text::jsonb
       where id = ${poll}`,
   )
   await insertElectors(tx, poll, electors)
@@ -350,10 +359,17 @@ export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
     'isMajorityChosen', o.is_majority_chosen,
     'declared', o.declared, 'manner', o.manner, 'hallTotals', o.hall_totals, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
+/** SQL for the signs in question `o`. No table has the time at which a connection was lost, so any stay during it is a sign. */
+const storedSigns = (sql: ISql): PendingQuery<Row[]> => sql`to_json(array(
+  select json_build_array(member_id, bool_or(is_sign)) from (
+    select member_id, went, true is_sign from plenum.stay where meeting_id = o.meeting_id
+    union all select member_id, went, came > o.opened_at from plenum.check_in where meeting_id = o.meeting_id) there
+  where coalesce(went, 'infinity') > o.opened_at group by member_id order by member_id))`
+
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
   case when o.number is not null then json_build_object('terms', ${storedTerms(sql)}, 'hall', o.hall, 'held', o.held,
-    'isTimeUp', o.is_time_up,
+    'isTimeUp', o.is_time_up, 'leftOut', o.left_out, 'finding', o.finding, 'signs', ${storedSigns(sql)},
     'electors', coalesce((select json_agg(e.member_id order by e.member_id)
       from plenum.elector e where e.poll_id = o.id and not e.barred), '[]'),
     'present', coalesce((select json_agg(e.member_id) from plenum.elector e
@@ -370,6 +386,9 @@ export type StoredQuestion = {
   secret: StoredSecret | null
   hall: HallVote | null
   held: HeldVotes | null
+  leftOut: MemberId[] | null
+  signs: [MemberId, boolean][]
+  finding: Finding | null
   isTimeUp: boolean
 }
 
@@ -447,6 +466,8 @@ export const questionFrom = ({
   secret,
   hall,
   held,
+  leftOut,
+  finding,
   isTimeUp,
   ...people
 }: StoredQuestion): PackedQuestion => {
@@ -456,6 +477,8 @@ export const questionFrom = ({
     ...people,
     ...(hall && { hall }),
     ...(held && { held }),
+    ...(leftOut && { leftOut }),
+    ...(finding && { finding }),
     ...(isTimeUp && { isTimeUp }),
     ...(secret && { secret: secretFrom(secret) }),
   }

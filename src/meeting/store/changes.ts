@@ -204,8 +204,10 @@ async function insertPoll(
 async function updatePoll(
   tx: TransactionSql,
   meeting: number,
-  { id, ending, outcome, isSecret, advance }: Exclude<Write['endPoll'], undefined>,
+  { id, ending, outcome, isSecret, advance, takenOut }: Exclude<Write['endPoll'], undefined>,
 ): Promise<void> {
+  if (takenOut)
+    await tx`delete from plenum.elector where poll_id = ${id} and member_id = any(${[...takenOut]}::bigint[])`
   if (advance) await insertAdvance(tx, id, advance)
   const decided = outcome ? tx`, outcome = ${JSON.stringify(outcome)}::text::jsonb` : tx``
   const { count } = await tx`

@@ -493,7 +493,10 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   const facts: MinutesFacts = {
-    format: 'plenum-minutes-6',
+    // Older verifiers would count those who had gone, and call the result wrong.
+    format: polls.some(({ decision }) => decision?.outcome?.attendance)
+      ? 'plenum-minutes-10'
+      : 'plenum-minutes-6',
     ...(voteless.size > 0 && { voteless: voteless.size }),
     edition: currentEdition,
     ...{ version: 1, previous: null, key: null },

@@ -10,7 +10,7 @@ export const recordAfter = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
 export async function forgetOpening(tx: ISql, meeting: number, by: string): Promise<void> {
   // This comes first: its lock keeps the sealer from adding a seal of the former record.
   await tx`
-    update plenum.assembly set roll_fixed_at = null, quorate = null, opening = null, opened_agenda = null, opened_board = null,
+    update plenum.assembly set roll_fixed_at = null, quorate = null, opening = null, opened_agenda = null, opened_board = null, former_board = null,
       record_after = (select coalesce(max(id), 0) from membership_meetingmessagelog where meeting_id = ${meeting})
     where meeting_id = ${meeting}`
   await forgetLateChanges(tx, meeting)

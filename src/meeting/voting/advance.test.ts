@@ -414,3 +414,17 @@ test('a stored No that had the role of a yes counts as no, unless its ballot sai
   const asked = { ...roof, answers, showsRoles: true }
   assert.equal(put(opened([[5, 0]], { asked }), terms), 'advanceChanged')
 })
+
+test('the vote in advance of somebody who had gone counts again, and the desk asks alike whatever it says', () => {
+  const rules = { quorum: { at: 'vote', persons: 3, represented: true } }
+  for (const answer of [0, 1]) {
+    const meeting = opened([[5, answer]], { rules, advance: { quorum: true, replacedBy: 'attending' } })
+    meeting.ask(1, { type: 'checkin', user: 5, way: 'device' })
+    assert.equal(put(meeting), 'done')
+    assert.equal(meeting.look().missing.silent.stake, 'result')
+    assert.equal(meeting.ask(1, { type: 'endpoll', gone: [5] }), 'done')
+    const { tally, electors, attendance } = meeting.view.result.outcome
+    const { present, advance, quorate } = attendance.census
+    assert.deepEqual([tally[answer], electors, present, advance, quorate], [1, 3, 2, 1, true])
+  }
+})

@@ -124,6 +124,12 @@ export type HallSums = {
   rankings?: number[][]
 }
 
+/** What can depend on whether some people are still there. */
+export type Stake = 'quorum' | 'result'
+
+/** Those who gave no sign during a question, if something can depend on them. A mark in `gone` takes them out of it. */
+export type SilentPeople = { stake: Stake; people: { id: MemberId; name: string; proxies?: number }[] }
+
 /** What the chair declares. `accepted` is an amendment that the motion's mover accepts. */
 export type Declaration = {
   result: 'carried' | 'rejected' | 'accepted' | 'disposed' | 'chosen' | 'elected'

@@ -75,6 +75,18 @@ export function withAdvance(ledger: Ledger, votes: readonly (CastVote & { weight
   return { ...ledger, entries, cast: [...ledger.cast, ...votes.map(({ member }) => member)] }
 }
 
+/** A copy of the ledger, to be counted, without these votes. None of them is cast. */
+export function withoutEntries(ledger: Ledger, members: readonly MemberId[]): Ledger {
+  if (members.length === 0) return ledger
+  const entries = new Map(ledger.entries)
+  let { inHall } = ledger
+  for (const member of members) {
+    if (entries.get(member)?.channel === 'hall') inHall--
+    entries.delete(member)
+  }
+  return { ...ledger, entries, inHall }
+}
+
 /** Frees the votes that are on the tellers' list no longer. */
 function releaseFromHall(ledger: Ledger, voters: HallVote['voters']): void {
   for (const [member, entry] of ledger.entries) {

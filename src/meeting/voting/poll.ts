@@ -54,6 +54,9 @@ export function unpackPoll(
   if (assembly) poll.isPastDeadline = endsInMs <= 0
   if (assembly?.isTimeUp) poll.isTimeUp = true
   if (assembly) poll.expected = new Set()
+  if (assembly?.signs) poll.signs = new Map(assembly.signs)
+  if (assembly?.finding) poll.finding = assembly.finding
+  if (assembly?.leftOut) poll.leftOut = assembly.leftOut
   if (hall) enterHall(poll, hall)
   const holders = new Map(casters)
   for (const [member, answer] of votes) enterCast(poll, { member, answer, by: holders.get(member) ?? member })
@@ -82,6 +85,9 @@ export function packPoll(poll: Poll, now: Millis): PackedPoll {
     present: Array.from(ledger.entries).flatMap(([member, { wasPresent }]) => (wasPresent ? [member] : [])),
     ...(hall && { hall: hallVoteOf(poll) }),
     ...(poll.isTimeUp && { isTimeUp: true }),
+    ...(poll.signs && { signs: Array.from(poll.signs) }),
+    ...(poll.finding && { finding: poll.finding }),
+    ...(poll.leftOut && { leftOut: poll.leftOut }),
     ...(ledger.held.size > 0 && { held: Array.from(ledger.held) }),
     ...(secret && {
       secret: { ...secret, papers: [...secret.papers.values()], urn: [...secret.urn.values()] },

@@ -5,7 +5,7 @@ import { millionths } from '../../counting/shares.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Census, QuestionTerms } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Poll } from '../model/poll.ts'
+import type { Poll, Question } from '../model/poll.ts'
 import { refuse } from '../model/rejections.ts'
 import { maxMarks } from './marks.ts'
 import { isRanked } from './ranks.ts'
@@ -46,6 +46,10 @@ export const papersInAll = (poll: Poll): number =>
 /** How many of them are cast in the hall. Where members have several, that is all or none. */
 export const papersInHall = (poll: Poll): number =>
   poll.manner && perPaperIn(poll) !== null ? papersInAll(poll) : poll.ledger.inHall
+
+/** How many votes the hall can have: none of somebody whose vote in advance stands again. */
+export const mostInHall = (question: Question): number =>
+  papersInHall(question) - (question.manner ? 0 : (question.hall?.undone?.length ?? 0))
 
 /** Whether some of `others` have exactly `papers` together. */
 function areMatched(papers: number, others: readonly number[]): boolean {

@@ -128,7 +128,7 @@ testMeetings(
       },
     ],
     [open, sleep(3), put(), end, { marked: [] }],
-    // Whoever is checked in stays so, unless they are on the list. They count for the vote that they were marked in.
+    // Whoever is checked in stays so, unless they are on the list. They gave no sign, and so take no part.
     [open, isOnDevice(3), sleep(3), leave(4), put(), end, again, { checkedIn: [3], missing: [3] }],
     [open, isOnDevice(3), sleep(3), leave(4), put(), endWith(3), again, { checkedIn: [], is: 'voted' }],
     [
@@ -136,7 +136,7 @@ testMeetings(
       isOnDevice(5),
       put(),
       endWith(5),
-      { checkedIn: [], result: like({ outcome: like({ electors: 5 }) }) },
+      { checkedIn: [], result: like({ outcome: like({ electors: 4 }) }) },
     ],
     [open, isOnDevice(3), sleep(3), put(), endWith(3), come(3), { checkedIn: [] }],
     // The desk offers it for none of these.
@@ -230,12 +230,13 @@ const quorumOf = (n, more = {}) => rules({ quorum: { persons: n, at: 'vote', rep
 const counted = [open, box, sleep(5), cast(5), wait(10)]
 
 testMeetings(
-  'just after a secret count, no quorum rests on somebody who is not connected',
+  'just after a secret count, no declaration or assent rests on somebody who is not connected',
   [come(4, 5, 6)],
   [
     [quorumOf(5), counted, { unsure: [5], unsureElsewhere: [5], rows: ['5 lost mayHaveGone'] }],
-    [quorumOf(5), counted, put(), 'quorumUnsure'],
-    [quorumOf(5), counted, put({ anyway: true }), 'quorumUnsure'],
+    [quorumOf(5), counted, put(), { is: 'running' }],
+    [quorumOf(5), counted, put({ manner: 'assent' }), 'quorumUnsure'],
+    [quorumOf(5), counted, put({ manner: 'assent', anyway: true }), 'quorumUnsure'],
     [quorumOf(5), counted, put({ question: 'R', declared: { result: 'carried' } }), 'quorumUnsure'],
     [quorumOf(5), counted, come(5), put(), { is: 'running', unsure: undefined }],
     [quorumOf(5), counted, wait(90), put(), 'noQuorum'],

@@ -48,6 +48,17 @@ function lookAtMandate(
   if (mandate) untold.add(mandate.holder)
 }
 
+/** Where a census counts a member; null if nowhere. */
+export function attendsAs(
+  rules: Assembly['rules'],
+  member: Readonly<Record<'isInPerson' | 'isRepresented' | 'hasVotedInAdvance', boolean>>,
+): 'present' | 'represented' | 'advance' | null {
+  if (member.isInPerson) return 'present'
+  const countsOtherwise = member.isRepresented && rules.quorum?.represented !== false
+  if (rules.advance?.quorum && member.hasVotedInAdvance && !countsOtherwise) return 'advance'
+  return member.isRepresented ? 'represented' : null
+}
+
 function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): void {
   const { attendees, poll, awaited } = meeting
   const { roll, standings, rules } = assembly
@@ -60,13 +71,13 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   advance.delete(member)
   late.delete(member)
   if (isOnRoll) {
-    const isHere =
-      standing === 'present' && (assembly.parts.hall.has(member) || !attendees.get(member)?.proxyName)
-    const countsOtherwise = standing !== null && rules.quorum?.represented !== false
-    if (isHere) present.add(member)
-    else if (rules.advance?.quorum && assembly.advance.voters.has(member) && !countsOtherwise)
-      advance.add(member)
-    else if (standing !== null) represented.add(member)
+    const how = attendsAs(rules, {
+      isInPerson:
+        standing === 'present' && (assembly.parts.hall.has(member) || !attendees.get(member)?.proxyName),
+      isRepresented: standing !== null,
+      hasVotedInAdvance: assembly.advance.voters.has(member),
+    })
+    if (how) standings[how].add(member)
   }
   if (!poll || poll.kind === 'plain') return
   const right = rightTo(meeting, poll, member)

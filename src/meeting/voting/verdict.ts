@@ -33,13 +33,19 @@ export function verdictOf(
   return { type: carried === null ? 'tied' : carried ? 'carried' : 'rejected' }
 }
 
+/** The attendance that a question's quorum goes by: that at its start, unless somebody was found to have gone. */
+export const finalCensus = <Start>(
+  census: Start,
+  outcome: Pick<Outcome, 'attendance'> | null | undefined,
+): Start | Census => outcome?.attendance?.census ?? census
+
 /** Why a vote may not replace one that had a quorum. */
 export function lackOf(
-  { quorate }: Pick<Census, 'quorate'>,
-  outcome: Pick<Outcome, 'leastCast'> | null,
+  census: Pick<Census, 'quorate'>,
+  outcome: Pick<Outcome, 'leastCast' | 'attendance'> | null,
 ): { lacks?: 'quorum' | 'turnout' } {
   if (outcome && lacksTurnout(outcome)) return { lacks: 'turnout' }
-  return quorate ? {} : { lacks: 'quorum' }
+  return finalCensus(census, outcome).quorate ? {} : { lacks: 'quorum' }
 }
 
 /** Whether a question has decided nothing because too few have voted on it. */

@@ -266,7 +266,11 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await press(button(page, 'Send my vote'))
     await assertInSight(page.getByText('Your vote is stored'), page.getByText('Eva Lund'))
     await button(page, 'Copy my own link').waitFor()
-    assert.deepEqual(await page.getByRole('button').allInnerTexts(), ['Withdraw', 'Forget me on this device', 'Copy my own link'])
+    assert.deepEqual(await page.getByRole('button').allInnerTexts(), [
+      'Withdraw',
+      'Forget me on this device',
+      'Copy my own link',
+    ])
   })
 
   test('it says in words: a preview, a draft, a paper answer, a barred question, an interruption, a dead link', async (t) => {

@@ -200,24 +200,37 @@ suite('an address that somebody copies', { skip: noChromium }, async () => {
     // Bo types slowly, so the form's probes have expired.
     const bosPage = await typeCodeOf(bo, () => page.context().clearCookies({ name: /probe/ }))
     const bos = (await page.context().cookies()).filter(({ value }) => value === keys.get(bo))
-    assert.deepEqual(bos.map(({ expires }) => expires), [-1, -1])
+    assert.deepEqual(
+      bos.map(({ expires }) => expires),
+      [-1, -1],
+    )
     await typeCodeOf(cy)
     await scrollAndPress(button(page, 'Leave without sending'))
     await page.waitForURL(`${club.origin}/join`)
-    assert.deepEqual((await page.context().cookies()).filter(({ name }) => name.endsWith('plenum-code')), [])
+    assert.deepEqual(
+      (await page.context().cookies()).filter(({ name }) => name.endsWith('plenum-code')),
+      [],
+    )
     assert.deepEqual(await keptKeys(page), [keys.get(cy)], 'the cookie of his link stays')
-    assert.deepEqual(visited.filter((address) => [...keys.values()].some((key) => address.includes(key))), [])
+    assert.deepEqual(
+      visited.filter((address) => [...keys.values()].some((key) => address.includes(key))),
+      [],
+    )
     await page.goto(bosPage)
     await assertInSight(askForLink(page))
   })
 
   test('a ballot leads to the member page that the browser has, and offers its own link', async (t) => {
     const club = await openAssociation(t, ['-rate', '0'])
-    const [ada, bo] = await club.addMembers(['Ada', 'Bo'].map((name) => ({ name, email: `${name}@example.org` })))
+    const [ada, bo] = await club.addMembers(
+      ['Ada', 'Bo'].map((name) => ({ name, email: `${name}@example.org` })),
+    )
     const vote = await makeLongVote(club, { chair: ada })
     await vote.cast(ada, 0)
     const [home, ballot] = [await homeOf(club, ada), `${club.origin}${await vote.pathOf(ada)}/vote`]
-    const page = await openPage(t, browser, club.plenum, home, { permissions: ['clipboard-read', 'clipboard-write'] })
+    const page = await openPage(t, browser, club.plenum, home, {
+      permissions: ['clipboard-read', 'clipboard-write'],
+    })
     await page.goto(club.origin + (await homeOf(club, bo)))
     await page.goto(ballot)
     await scrollAndPress(button(page, 'Copy my own link'))

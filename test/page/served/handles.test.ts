@@ -115,17 +115,30 @@ suite('handles in place of keys', async () => {
 
   test('only a key that came by its link is offered to be copied', async () => {
     const ask = (cookies: string) =>
-      club.request('GET', withHandle(page), { cookie: cookies, 'plenum-cookie': 'link', 'sec-fetch-site': 'same-origin' })
+      club.request('GET', withHandle(page), {
+        cookie: cookies,
+        'plenum-cookie': 'link',
+        'sec-fetch-site': 'same-origin',
+      })
     assert.deepEqual([(await ask(cookie)).text, (await ask(`plenum-code=${key}`)).status], [key, 204])
   })
 
   test('forgetting fits into 4 KB of headers and 20 redirects, however many pages a browser has', async () => {
     const member = (await club.addMembers([{ name: 'Cy' }]))[0]
     for (let more = 0; more < 6; more++) await club.schedule(ada)
-    const jar = new Map(Array.from({ length: 90 }, (_, n) => String(n).padEnd(54, 'x')).map((one) => [`__Secure-${handleOf(one)}`, one]))
+    const jar = new Map(
+      Array.from({ length: 90 }, (_, n) => String(n).padEnd(54, 'x')).map((one) => [
+        `__Secure-${handleOf(one)}`,
+        one,
+      ]),
+    )
     const cookies = (): string => Array.from(jar, (pair) => pair.join('=')).join('; ')
     const opened = await open(await homeOf(club, bo), `${cookies()}; __Secure-plenum-probe=1`)
-    assert.match(opened.headers.getSetCookie()[0], new RegExp(`^${jar.keys().next().value}=; Max-Age=0`), 'the oldest makes room')
+    assert.match(
+      opened.headers.getSetCookie()[0],
+      new RegExp(`^${jar.keys().next().value}=; Max-Age=0`),
+      'the oldest makes room',
+    )
     let [path, steps] = [`/join/${id}/${(await club.keys(id)).get(member)}`, 0]
     for (;;) {
       const answer = await club.request('GET', path, { cookie: cookies(), 'plenum-cookie': 'delete' })

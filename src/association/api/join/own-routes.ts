@@ -52,7 +52,9 @@ async function serveLostForm(c: Context, deps: ApiDeps): Promise<Response> {
 
 /** The handle of the newest member's page that this browser has, and that is this member's; null if there is none. */
 async function findOwnHome(c: Context, { sql }: ApiDeps, member: number): Promise<string | null> {
-  for (const { key: secret } of keysSent(c).toReversed().slice(0, maxHomes + 1)) {
+  for (const { key: secret } of keysSent(c)
+    .toReversed()
+    .slice(0, maxHomes + 1)) {
     if ((await findHomeOwner(sql, secret))?.id === member) return handleOf(secret)
   }
   return null

@@ -16,6 +16,7 @@ import { reasonTexts } from '../minutes/wording.ts'
 import { lastStageRemarks, majorityRemarks, papersRemarks } from './figures.ts'
 import { commonAnswer, countedOutcomeText, winnersOf } from './outcome.ts'
 import type { DecisionWording } from './texts.ts'
+import { noQuorumTexts } from '../minutes/no-quorum.ts'
 
 /** The figures or the majority say these already. */
 const saidElsewhere = new Set<Reason['type']>(['needed', 'minimum', 'declared', 'declared.words'])
@@ -44,21 +45,17 @@ function passingRemarks({ passings }: Vote, { outcomes, reader }: DecisionWordin
 }
 
 /** Who could not vote, and whether the meeting could decide. */
-function electorateRemarks(
-  { poll, isWritten, hadLatecomers }: Vote,
-  { t, outcomes, isForOutsiders }: DecisionWording,
-): string[] {
+function electorateRemarks({ poll }: Vote, { t, outcomes, isForOutsiders }: DecisionWording): string[] {
   if (!poll.decision) return []
-  const { census, barred } = poll.decision
+  const { census, barred, outcome } = poll.decision
   const barredText = isForOutsiders
     ? outcomes('barred', { n: barred.length })
     : t('barred', { names: t.list(barred) })
-  const noQuorum = hadLatecomers ? outcomes('noQuorumAtStart', { n: poll.voters }) : outcomes('noQuorum')
   return [
     ...(census.class ? [t('ofClass', { name: census.class.name })] : []),
     ...(barred.length > 0 ? [barredText] : []),
     ...(isForOutsiders ? [] : barredProxyTexts(poll, t)),
-    ...(census.quorate || isWritten ? [] : [noQuorum]),
+    ...noQuorumTexts(census, outcome, poll.voters, outcomes),
   ]
 }
 

@@ -30,9 +30,29 @@ const titled = (title: string, blocks: Block[]): Block[] =>
 /** People open their page some minutes before they reach the door, and close it after they have left. */
 const doorMs = 5 * 60_000
 
+/** `checkedIn` is set if it began with a connection, and went on with a check-in at that time. */
+type JoinedStay = Stay & { checkedIn?: Stay['came'] }
+
+/** A check-in continues the stay of somebody who was connected then. The stays are in the order of their beginnings. */
+function joinedStays(stays: readonly Stay[]): JoinedStay[] {
+  const end = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
+  const joined: JoinedStay[] = []
+  for (const stay of stays) {
+    const last = joined.at(-1)
+    const goesOn =
+      last && !last.hall && last.via === null && stay.via === null && Date.parse(stay.came) <= end(last)
+    if (!goesOn || !(stay.hall ?? last.checkedIn)) joined.push({ ...stay })
+    else {
+      last.checkedIn ??= stay.came
+      if (end(stay) > end(last)) last.went = stay.went
+    }
+  }
+  return joined
+}
+
 /** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
 function staysText(attendee: Attendee, facts: MinutesFacts, { t, times, venue }: Wording): string {
-  const stays = staysAsStated(facts, attendee.stays)
+  const stays = staysAsStated(facts, attendee)
   const { opened, polls } = facts
   const coversAllVotes = ({ came, went }: Stay): boolean =>
     went === null && polls.every(({ ended }) => ended === null || Date.parse(came) <= Date.parse(ended))
@@ -40,22 +60,26 @@ function staysText(attendee: Attendee, facts: MinutesFacts, { t, times, venue }:
   const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
   const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
   const isAtOpening = ({ came }: Stay): boolean => Date.parse(came) <= Date.parse(opened)
-  const earliness = (stay: Stay): number => (isAtOpening(stay) ? 0 : doorMs)
+  const hadVoteBetween = (start: number, end: number): boolean =>
+    polls.some((poll) => Date.parse(poll.opened) < end && Date.parse(poll.ended ?? poll.opened) >= start)
+  const beginsAtDoor = (stay: Stay, checkIn: Stay): boolean =>
+    from(checkIn) <= from(stay) ||
+    (!isAtOpening(stay) && from(checkIn) - doorMs <= from(stay) && !hadVoteBetween(from(stay), from(checkIn)))
   const isInHall = (stay: Stay): boolean =>
     venue !== 'online' &&
     !stay.hall &&
     stay.via === null &&
-    stays.some((one) => one.hall && from(one) - earliness(stay) <= from(stay) && to(stay) <= to(one) + doorMs)
+    stays.some((one) => one.hall && beginsAtDoor(stay, one) && to(stay) <= to(one) + doorMs)
   const spanOf = (stay: Stay): string => {
     const { came, went } = stay
     if (isAtOpening(stay))
       return went === null ? t('stay.whole') : t('stay.until', { time: times.short(went) })
     return went === null ? t('stay.from', { time: times.short(came) }) : spanText(times, came, went, '')
   }
-  return stays
-    .filter((stay) => !isInHall(stay))
+  return joinedStays(stays.filter((stay) => !isInHall(stay)))
     .map((stay) => {
-      const { via, hall } = stay
+      const { via, hall, checkedIn } = stay
+      if (checkedIn) return t('hall.later', { span: spanOf(stay), time: times.short(checkedIn) })
       if (hall) return t('hall.stay', { span: spanOf(stay), way: venue === 'online' ? venue : hall })
       return via === null ? spanOf(stay) : t('byProxy', { what: spanOf(stay), name: via })
     })

@@ -13,6 +13,11 @@ import { verdictText } from './verdict.ts'
 import { byItem, itemAsPut, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 import { hasVoidTitle, headingsAbove, isOnAmended } from './titles.ts'
+import { noQuorumTexts } from './no-quorum.ts'
+import { catalogue } from '../../../texts/catalogue.ts'
+import outcomesInEnglish from '../../../texts/en/outcomes.json' with { type: 'json' }
+
+const outcomeTexts = catalogue('outcomes', outcomesInEnglish)
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
   const rows = decisionRows(facts, votes, t).map((row) => ({ ...row, subject: row.name }))
@@ -151,6 +156,7 @@ const takesAllSubItems = (items: readonly MinutesItem[], vote: Vote): boolean =>
 function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: MinutesTexts): DecisionRow[] {
   const { items } = facts
   const { poll, number, repeatedIn, isWritten } = vote
+  const { decision } = poll
   const item = vote.item && itemAsPut(vote, vote.item)
   const verdict = verdictText(poll, t, reasonTexts(t.language), vote)
   if (verdict === null) return []
@@ -185,6 +191,9 @@ function rowOf(facts: MinutesFacts, vote: Vote, votes: readonly Vote[], t: Minut
       wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,
+        ...(decision
+          ? noQuorumTexts(decision.census, decision.outcome, poll.voters, outcomeTexts(t.language))
+          : []),
         ...acceptanceText(vote, t),
         ...(isFirstReading(vote)
           ? [t('open.reading')]

@@ -94,7 +94,28 @@ test('a member who was counted at the opening is no latecomer for being checked 
     { came: checkedIn, went: null, via: null, hall: 'paper' },
   ]
   const attendance = [{ ...facts.attendance[0], stays }]
-  assert.match(print({ attendance }, 'de'), /ja +bis 19:03 Uhr, ab 19:03 Uhr \(im Saal/)
+  assert.match(print({ attendance }, 'de'), /ja +durchgehend \(erfasst um 19:03 Uhr\)/)
+})
+
+test('a check-in continues a stay, and hides none in which a vote was held', () => {
+  const at = (time: string | null) => time && `2026-03-14T${time}:00+01:00`
+  function printed(...spans: [came: string, went: string | null, hall?: string][]): string | undefined {
+    const stays = spans.map(([came, went, hall]) => ({ came: at(came), went: at(went), via: null, hall }))
+    return /^ {2}Ada +yes +(.*)$/m.exec(print({ attendance: [{ ...facts.attendance[0], stays }] }))?.[1]
+  }
+  assert.equal(printed(['19:10', null], ['19:14', null, 'device']), 'from 19:10 (checked in at 19:14)')
+  assert.equal(printed(['19:30', null], ['19:33', null, 'device']), 'from 19:33 (in the hall)')
+  assert.equal(printed(['18:50', null], ['19:52', null, 'device']), 'throughout (checked in at 19:52)')
+  assert.equal(printed(['18:50', '19:52'], ['19:52', '19:55', 'device']), 'until 19:55 (checked in at 19:52)')
+  assert.equal(
+    printed(['18:50', '19:20'], ['19:52', null, 'device']),
+    'until 19:20, from 19:52 (in the hall)',
+  )
+})
+
+test('the head has every day on which the meeting sat', () => {
+  const adjournments = [{ at: '2026-03-14T19:30:00+01:00', resumed: '2026-03-15T09:00:00+01:00' }]
+  assert.match(print({ adjournments }), /^Date: Saturday, 14 March 2026; Sunday, 15 March 2026$/m)
 })
 
 test('a carried motion without a text is resolved by its title, and the desk’s usual question is left out', () => {

@@ -10,6 +10,9 @@ import { longHead } from './long.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 import { officerFacts } from './officers.ts'
+import type { Census } from '../../assembly/data.ts'
+import { sittingDays } from '../../minutes/sittings.ts'
+import { votesOf, withoutQuorum } from './votes.ts'
 
 export const associationOf = ({ details, rules }: MinutesFacts): string =>
   details?.association || (rules.association ?? '')
@@ -41,7 +44,7 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
   return factBlocks([
     ...whose,
     [t('kind'), details?.kind ?? ''],
-    [t('date'), formatsOf(t).day(heldOf(facts).day)],
+    [t('date'), sittingDays(facts).map(formatsOf(t).day).join('; ')],
     [t('time'), statedHours(facts, wording) ?? t('hours', hours)],
     [t('place'), details?.place ?? ''],
     [t('held'), facts.convened ? t(`held.${facts.convened.held}`) : ''],
@@ -57,10 +60,17 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
     ],
     [t('voteless'), votelessText(facts, wording)],
     [t('atOpening'), opening ? censusText(opening, t) : ''],
-    [t('quorum'), opening ? quorumText(opening, t) : ''],
+    [t('quorum'), opening ? quorumOfMeeting(facts, opening, t) : ''],
     [t('note'), [...enteredTexts(facts, wording), ...restatedHeadTexts(facts, t)].join(' ')],
     ...more,
   ])
+}
+
+/** The quorum at the opening says nothing of a later vote. */
+function quorumOfMeeting(facts: MinutesFacts, opening: Census, t: Wording['t']): string {
+  const numbers = opening.quorate ? withoutQuorum(votesOf(facts)).map(({ number }) => number) : []
+  if (numbers.length === 0) return quorumText(opening, t)
+  return t('quorum.notAlways', { n: numbers.length, numbers: t.list(numbers) })
 }
 
 const votelessText = ({ voteless, attendance }: MinutesFacts, { t }: Wording): string =>

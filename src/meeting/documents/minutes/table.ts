@@ -17,9 +17,16 @@ import { minutesTexts, reasonTexts } from './wording.ts'
 export const attendanceTable = (facts: MinutesFacts): string =>
   [
     byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),
-    ...presentIn(facts).flatMap(({ id, name, isEntitled, stays }) =>
-      staysAsStated(facts, stays).map(({ came, went, via }) =>
-        row(id, name, isEntitled ? 'yes' : 'no', plainTime(came), went ? plainTime(went) : '', via ?? ''),
+    ...presentIn(facts).flatMap((one) =>
+      staysAsStated(facts, one).map(({ came, went, via }) =>
+        row(
+          one.id,
+          one.name,
+          one.isEntitled ? 'yes' : 'no',
+          plainTime(came),
+          went ? plainTime(went) : '',
+          via ?? '',
+        ),
       ),
     ),
   ].join('')

@@ -21,6 +21,7 @@ import { postalTexts } from './postal.ts'
 import { standingTexts } from './standing.ts'
 import { nameThresholds } from './shares.ts'
 import { isClerk } from '../../../secretariat/organiser-id.ts'
+import { finalCensus } from '../../voting/verdict.ts'
 
 export const voteHeading = ({ poll, number, item, isWritten }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
@@ -144,16 +145,21 @@ export function barredProxyTexts({ standing }: MinutesPoll, t: MinutesTexts): st
 }
 
 /** The attendance is stated only if it has changed, or is too small. */
-function electorate({ poll, censusBefore, isWritten, hadLatecomers }: Vote, t: MinutesTexts): string[] {
+function electorate(
+  { poll, censusBefore, isWritten, hadLatecomers, gone = [] }: Vote,
+  t: MinutesTexts,
+): string[] {
   const { decision } = poll
   if (!decision) return []
-  const { census, barred } = decision
+  const { barred } = decision
+  const census = finalCensus(decision.census, decision.outcome)
   const isNews = !isWritten && (!census.quorate || !isDeepStrictEqual(census, censusBefore))
   const quorum =
     hadLatecomers && !census.quorate
       ? t('quorum.missedAtStart', { needed: census.shares?.quorum ? 0 : census.needed })
       : quorumText(census, t)
   return [
+    ...(gone.length > 0 ? [t('hadGone', { names: t.list(gone) })] : []),
     ...(isNews ? [t(hadLatecomers ? 'atVoteStart' : 'atVote', { census: censusText(census, t) })] : []),
     ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorum] : []),
     ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),

@@ -7,6 +7,9 @@ import { type Passing, passingsOn } from '../../voting/seats.ts'
 import { standingsOf } from '../../minutes/standings.ts'
 import type { Departure, WholeFate } from '../../parts/agenda/standing/data.ts'
 import { carriesPlace, jointWords, withoutRepeatedTitles } from '../../parts/agenda/joint-words.ts'
+import { finalCensus } from '../../voting/verdict.ts'
+import { hadLatecomers } from './no-quorum.ts'
+import { namingIn } from './namesakes.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -32,6 +35,8 @@ export type Vote = Readonly<{
   wasMajorityMoot?: boolean
   /** Whether more have voted than attended at its start, as when phones wake. */
   hadLatecomers?: boolean
+  /** The names of those whom the chair found to have gone before it. */
+  gone?: readonly string[]
   /** The desk counts them in the turnout, and the minutes do not. */
   hasInvalidPapers?: boolean
   /** The number of the earlier vote that stands in its place, as only that one had a quorum. */
@@ -78,10 +83,11 @@ function wasMajorityMoot({ decision }: MinutesPoll, { rules }: MinutesFacts): bo
   )
 }
 
-function hadLatecomers({ decision, voters }: MinutesPoll): boolean {
-  if (!decision) return false
-  const { present, represented, advance = 0 } = decision.census
-  return voters > present + represented + advance
+function goneBefore({ decision }: MinutesPoll, facts: MinutesFacts): string[] {
+  const gone = new Set(decision?.outcome?.attendance?.gone)
+  if (gone.size === 0) return []
+  const named = namingIn(facts)
+  return facts.attendance.flatMap(({ id, name }) => (gone.has(id) ? named(name, id) : []))
 }
 
 export function votesOf(facts: MinutesFacts): Vote[] {
@@ -101,7 +107,7 @@ export function votesOf(facts: MinutesFacts): Vote[] {
       departures = [],
     } = standings.get(poll.id) ?? {}
     const censusBefore = census
-    census = decision?.census ?? census
+    census = finalCensus(decision?.census ?? census, decision?.outcome)
     return {
       poll,
       number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
@@ -121,7 +127,8 @@ export function votesOf(facts: MinutesFacts): Vote[] {
         polls.find(({ id }) => id === replacedBy),
       ),
       wasMajorityMoot: wasMajorityMoot(poll, facts),
-      hadLatecomers: hadLatecomers(poll),
+      hadLatecomers: decision !== undefined && hadLatecomers(decision.census, decision.outcome, poll.voters),
+      gone: goneBefore(poll, facts),
       hasInvalidPapers: Boolean(poll.hall?.invalid),
       yieldsTo: replacedBy < poll.id ? numbers.get(replacedBy) : undefined,
       whole,
@@ -166,6 +173,12 @@ export function byItem(votes: readonly Vote[]): ReadonlyMap<MinutesItem | undefi
 
 /** The votes that are not annulled. */
 export const standing = (votes: readonly Vote[]): Vote[] => votes.filter(({ poll }) => !poll.annulled)
+
+/** The votes that have a result, and had no quorum. */
+export const withoutQuorum = (votes: readonly Vote[]): Vote[] =>
+  standing(votes).filter(
+    ({ poll: { decision } }) => decision?.outcome && !finalCensus(decision.census, decision.outcome).quorate,
+  )
 
 /** What was voted on. The desk's usual question adds only "do you agree?" to the item's title, which minutes leave out. */
 export const subjectOf = ({ poll, item }: Pick<Vote, 'poll' | 'item'>): string =>

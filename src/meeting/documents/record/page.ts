@@ -24,6 +24,7 @@ import { lineWordsIn, type Words } from './words.ts'
 import { localIn } from '../../minutes/zone.ts'
 import { answerLabel } from '../../voting/answer-roles.ts'
 import { reasonTexts } from '../../voting/reason-texts.ts'
+import { finalCensus } from '../../voting/verdict.ts'
 
 export const styleFor = (brand: Brand | null): string => style + brandingStyle(brand)
 
@@ -187,7 +188,10 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { ope
 /** The outcome of an assembly's question, worded as in the record's lines. */
 function decisionOf({ decision, answers, annulled }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
-  const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
+  const lines = [
+    censusLine(finalCensus(decision.census, decision.outcome)),
+    ...resultLines(decision, answers, decision.outcome),
+  ]
   if (annulled) lines.push(annulmentLine(decision.number, annulled))
   return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
 }

@@ -1,6 +1,6 @@
 // Who was at a meeting: by name if they were few, and otherwise its officers alone.
 
-import type { Attendee, GivenMandate, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import type { Attendee, GivenMandate, MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 import { presentIn } from '../../minutes/presence.ts'
 import { staysAsStated } from '../../minutes/sittings.ts'
 import { sortedByLastName } from '../../model/last-name.ts'
@@ -21,16 +21,17 @@ const membersIn = (facts: MinutesFacts): Attendee[] =>
 
 export const hasCrowd = (facts: MinutesFacts): boolean => membersIn(facts).length > maxNamed
 
-/** When somebody came or went, if they missed a vote by that. */
+/** When somebody came or went, if they missed a vote by that or were marked as gone. */
 function absences(attendee: Attendee, { facts, t, times }: ShortWording): string[] {
   const { polls } = facts
-  const stays = staysAsStated(facts, attendee.stays)
+  const stays = staysAsStated(facts, attendee)
   const came = stays[0]?.came
   const went = stays.some((stay) => stay.went === null)
     ? undefined
     : stays.map((stay) => stay.went ?? '').sort((a, b) => Date.parse(b) - Date.parse(a))[0]
   const missedFirst = came && polls.some(({ ended }) => ended && Date.parse(ended) < Date.parse(came))
-  const missedLast = went && polls.some(({ opened }) => Date.parse(opened) > Date.parse(went))
+  const wasMarked = facts.acts?.some(({ kind, member }) => kind === 'markedGone' && member === attendee.id)
+  const missedLast = went && (wasMarked || polls.some(({ opened }) => Date.parse(opened) > Date.parse(went)))
   if (times.areOfTyping) return missedFirst || missedLast ? [t('stay.part')] : []
   return [
     ...(missedFirst ? [t('stay.from', { time: times.short(came) })] : []),
@@ -38,7 +39,23 @@ function absences(attendee: Attendee, { facts, t, times }: ShortWording): string
   ]
 }
 
-/** Those who had left before a vote, and came back after it. Who came late or left early is in the head, if that has times. */
+/** The members who had no vote in a poll, as the holder of their proxy was one of those `away`. */
+function unrepresentedIn(
+  { standing, electors = [] }: MinutesPoll,
+  away: readonly Attendee[],
+  facts: MinutesFacts,
+): string[] {
+  const known = new Set([...electors, ...presentIn(facts)].map(({ name }) => name))
+  const holders = new Set(away.map(({ name }) => name))
+  return (standing?.proxies ?? []).flatMap(({ principal, holder }) =>
+    holders.has(holder) && !known.has(principal) ? principal : [],
+  )
+}
+
+/**
+ * Those who had left before a vote and came back after it, and those whom the chair found gone in it. Who else came late or
+ * left early is in the head, if that has times.
+ */
 export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: ShortWording): string[] {
   const { opened, ended, electors = [], decision } = poll
   if (ended === null) return []
@@ -46,7 +63,9 @@ export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: Sh
   // A page that is closed says nothing of who was in the hall, and in a crowd some always are.
   const goesByPages = !decision?.manner && !poll.hall && members.length <= maxNamed
   const inPerson = new Set(electors.flatMap(({ id, holder }) => (holder === null ? id : [])))
+  const gone = decision?.outcome?.attendance?.gone ?? []
   const away = members.filter(({ id, stays }) => {
+    if (gone.includes(id)) return true
     const before = stays.filter(({ went }) => went !== null && Date.parse(went) <= Date.parse(opened))
     const others = stays.filter((stay) => !before.includes(stay))
     const hasLeft = before.some(({ hall, undone }) => (hall ? !undone : goesByPages))
@@ -56,13 +75,15 @@ export function awayTexts({ poll }: Vote, { facts, reader, t, times, short }: Sh
     return isAway && times.areOfTyping && reader !== 'extract' && others.every(({ came }) => came !== ended)
   })
   if (away.length === 0) return []
-  if (reader === 'extract' || away.length > maxNamed) return [short('awayCount', { n: away.length })]
   const named = namingIn(facts)
-  return [short('away', { names: t.list(away.map(({ name, id }) => named(name, id))) })]
+  const names = [...away.map(({ name, id }) => named(name, id)), ...unrepresentedIn(poll, away, facts)]
+  if (reader === 'extract' || names.length > maxNamed) return [short('awayCount', { n: names.length })]
+  return [short('away', { names: t.list(names) })]
 }
 
 /** The proxies that were valid at some time of the meeting, if their holder came and stood in. */
-function representedText({ facts, t }: ShortWording): string {
+function representedText(wording: ShortWording): string {
+  const { facts, t } = wording
   const { mandates, opened, polls } = facts
   // Older minutes know some people only by name.
   const present = new Set(presentIn(facts).flatMap(({ id, name }) => [id, name]))
@@ -82,9 +103,12 @@ function representedText({ facts, t }: ShortWording): string {
     .filter(({ ended }) => ended === null || Date.parse(ended) > Date.parse(opened))
     .filter((mandate) => present.has(mandate.holderId ?? mandate.holder) && isUsed(mandate))
   const named = namingIn(facts)
-  const texts = used.map(({ principal, principalId, holder, holderId }) =>
-    t('byProxy', { what: named(principal, principalId), name: named(holder, holderId) }),
-  )
+  const attendees = new Map(presentIn(facts).map((one) => [one.id, one]))
+  const texts = used.map(({ principal, principalId, holder, holderId }) => {
+    const attendee = attendees.get(holderId ?? NaN)
+    const name = [named(holder, holderId), ...(attendee ? absences(attendee, wording) : [])].join(', ')
+    return t('byProxy', { what: named(principal, principalId), name })
+  })
   const names = [...new Set(texts)]
   return names.length > maxNamed ? t.number(names.length) : names.join(', ')
 }

@@ -16,6 +16,8 @@ import type { Vote } from '../minutes/votes.ts'
 import { isUnderGermanLaw } from './law.ts'
 import { hasCrowd } from './people.ts'
 import type { ShortWording } from './texts.ts'
+import { finalCensus } from '../../voting/verdict.ts'
+import { withoutQuorum } from '../minutes/votes.ts'
 
 export function noticeTexts({ facts, t, short }: ShortWording): string[] {
   const { convened, rules, firstCallDate = rules.firstCallDate } = facts
@@ -48,7 +50,9 @@ function decidingCensus(opening: Census, { facts, votes, reader }: ShortWording)
   const isOfFirstSitting = needsQuorum(opening) || reader === 'extract'
   const later = votes
     .filter(({ poll }) => !isOfFirstSitting || !breakBefore(facts, poll))
-    .flatMap(({ poll: { decision } }) => (decision && !decision.census.class ? decision.census : []))
+    .flatMap(({ poll: { decision } }) =>
+      decision && !decision.census.class ? finalCensus(decision.census, decision.outcome) : [],
+    )
   const [first = opening] = later
   const wasTickedLate = facts.typedUp !== undefined && first.present > opening.present
   const wasMistaken = countMistakenAt(facts.restated?.sealed ?? facts, facts.opened) > 0
@@ -129,13 +133,16 @@ function withoutMistyped(census: Census, mistaken: number, { facts }: ShortWordi
 function censusTexts(opening: Census, wording: ShortWording): string[] {
   const { facts, votes, t, short } = wording
   const recorded = decidingCensus(opening, wording)
-  const poll = votes.find((vote) => vote.poll.decision?.census === recorded)?.poll
+  const poll = votes.find(
+    ({ poll: { decision } }) => finalCensus(decision?.census, decision?.outcome) === recorded,
+  )?.poll
   const mistaken = countMistakenAt(facts.restated?.sealed ?? facts, (poll ?? facts).opened, poll)
   const census = withoutMistyped(recorded, mistaken, wording)
   const { present, represented, advance = 0, entitled, shares } = census
   const quorum = needsQuorum(opening) ? (census.quorate ? 'met' : 'missed') : 'none'
   const count = quorum !== 'none' ? countedIn(census) : takingPart(census)
   const held = [shares?.present, shares?.represented, shares?.advance].map((part = '0') => millionths(part))
+  const lacking = withoutQuorum(votes).length
   const hasAbsentVoters = advance > 0 || (represented > 0 && quorum === 'none')
   return [
     listsNames(wording) && !hasAbsentVoters
@@ -151,6 +158,7 @@ function censusTexts(opening: Census, wording: ShortWording): string[] {
         ]
       : []),
     ...(census.quorate && !opening.quorate ? [short('quorumLater')] : []),
+    ...(quorum === 'met' && lacking > 0 ? [short('quorumNotAlways', { n: lacking })] : []),
   ]
 }
 

@@ -1,3 +1,4 @@
+import { finalCensus } from '../../voting/verdict.ts'
 import type { FoundAct } from './data.ts'
 import type { WeighedFacts } from './effect.ts'
 import type { ActKind } from './kinds.ts'
@@ -10,6 +11,6 @@ export function wereAllPresent({ long, polls }: WeighedFacts, acts: readonly Fou
   if (long || acts.some(({ kind }) => doubts.has(kind))) return false
   return polls
     .filter(({ decision }) => decision?.outcome)
-    .flatMap(({ decision }) => decision?.census ?? [])
-    .every((census) => !census.class && census.present === census.entitled)
+    .flatMap(({ decision }) => decision ?? [])
+    .every(({ census, outcome }) => !census.class && finalCensus(census, outcome).present === census.entitled)
 }

@@ -23,6 +23,10 @@ export const actKinds = {
     divided: 'A decision was divided from a motion.',
     worded: 'The chair worded a motion from its clauses, or from amendments that overlap.',
     copied: 'A vote without a meeting is a copy of one that members had been sent.',
+    foundPresent:
+      'The verdict or the quorum depends on people who gave no sign during the vote, and a chair found them present.',
+    presenceUnconfirmed:
+      'The verdict or the quorum depends on such people, and no chair was asked about them.',
     changedSinceLinks:
       'An item was added or changed after the last download of links, and nothing else was sent.',
   },
@@ -75,6 +79,8 @@ export const actKinds = {
   irregular: {
     reversed: 'A repeat reversed the outcome of a count.',
     countReversed: 'A count was entered again, and that reversed the outcome.',
+    takenOut:
+      'A chair found that somebody had gone before a vote, and that changed its verdict or its quorum.',
     stopped: 'A vote was stopped once totals could be seen, and no repeat agrees with them.',
     annulled: 'A vote was annulled, and no repeat agrees with it.',
     words: 'The wording differs from what was sent or copied, by more than two swapped letters.',

@@ -106,6 +106,13 @@ function actsOfWhole({ circumstances = {}, convened }: WeighedFacts): Act[] {
   ]
 }
 
+const ofAttendance: ReadonlySet<ActKind> = new Set([
+  'markedGone',
+  'takenOut',
+  'foundPresent',
+  'presenceUnconfirmed',
+])
+
 /** `settings` are in the order of the incidents. The acts on one member's right come in the order of time. */
 export function listActs(
   facts: WeighedFacts,
@@ -124,7 +131,7 @@ export function listActs(
     ...mistakenCheckIns(facts),
     ...struckAsAbsent(facts),
     ...lostTicks(facts, stored),
-    ...stored.filter(({ kind }) => kind === 'markedGone'),
+    ...stored.filter(({ kind }) => ofAttendance.has(kind)),
     ...actsOfPolls(facts, stored),
   ]
 }

@@ -56,7 +56,9 @@ function couldMatter(facts: WeighedFacts, poll: MinutesPoll, effects: readonly E
   const { long, rules, opening } = facts
   const stakes = stakesOf(effects)
   const attending = amountOf(effects.filter(({ isInQuorum }) => isInQuorum))
-  if (!long && couldQuorumDiffer({ ...decision, rules, opening }, { ...stakes, attending })) return true
+  const census = { ...decision.census, ...outcome.attendance?.census }
+  if (!long && couldQuorumDiffer({ ...decision, census, rules, opening }, { ...stakes, attending }))
+    return true
   if (isUncounted(outcome)) return false
   if (outcome.tally.includes(null)) return true
   if (effects.some(({ heads, shares }) => heads === null || (shares === null && usesWeights(poll))))

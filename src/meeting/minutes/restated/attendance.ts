@@ -6,6 +6,7 @@ import { isQuorate } from '../../voting/census.ts'
 import { isUncounted } from '../../voting/declaration.ts'
 import type { Attendee, MinutesFacts, MinutesPoll, RestatedValue, Shortfall } from '../facts.ts'
 import { valueIn } from './statements.ts'
+import { finalCensus } from '../../voting/verdict.ts'
 
 /** Who has cast a vote from a device, their own or another's. The facts have only the name of a holder. */
 export function castersIn({
@@ -98,9 +99,10 @@ export function shortfallsAt(
   const { added, struck } = differenceOf(facts, changes)
   const about = valueIn(changes, 'about')
   if (!decision?.outcome || annulled || (struck.length === 0 && !about)) return []
-  const { outcome, census, barred } = decision
+  const { outcome, barred } = decision
+  const census = finalCensus(decision.census, outcome)
   const counts = ({ id, isEntitled }: Attendee): boolean =>
-    isEntitled && census.class?.members?.includes(id) !== false
+    isEntitled && decision.census.class?.members?.includes(id) !== false
   const lost = electors
     .filter(({ id }) => !advance?.voters.includes(id))
     .filter(({ id, holder }) => struck.some((one) => (holder === null ? one.id === id : one.name === holder)))

@@ -55,6 +55,8 @@ export type ItemOutcome = {
   isDeclared?: true
   /** Set for an amendment that its motion's mover has accepted. */
   isAccepted?: true
+  /** Set if a vote that it rests on had no quorum. */
+  lacksQuorum?: true
   /** The words that a vote with a purpose has decided on, unless a motion has put the item's text, or its title if it has none. */
   words?: string
   /** The chair's words for how it was `disposed` of. */

@@ -42,10 +42,17 @@ function wordsDecided(item: Item, count: Count): Pick<ItemOutcome, 'words'> {
   return words && (wordings || words !== wordingOf(item)) ? { words } : {}
 }
 
+/** Whether a count is the last, or has elected somebody who was on none of the `later` papers. */
+const stillCounts = (count: Count, later: readonly Count[]): boolean =>
+  later.length === 0 ||
+  electedBy(count).some((name) => later.every(({ bloc, answers }) => !(bloc ?? answers).includes(name)))
+
 function outcomeOfAll(item: Item, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
   const outcome = deciding
     .map((count) => asOwnCount(item, count))
     .reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
+  if (deciding.some((count, n) => count.lacks === 'quorum' && stillCounts(count, deciding.slice(n + 1))))
+    outcome.lacksQuorum = true
   if (deciding.at(-1)?.declared?.result === 'accepted')
     return { ...outcome, isDeclared: true, isAccepted: true }
   return deciding.some(({ declared }) => declared) ? { ...outcome, isDeclared: true } : outcome

@@ -13,7 +13,8 @@ import type { Item } from './types.ts'
 
 /** SQL for `lackOf` of poll `q`. */
 export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
-  when q.outcome #> '{leastCast,met}' = 'false' then 'turnout' when q.census -> 'quorate' = 'false' then 'quorum' end`
+  when q.outcome #> '{leastCast,met}' = 'false' then 'turnout'
+  when coalesce(q.outcome #> '{attendance,census}', q.census) -> 'quorate' = 'false' then 'quorum' end`
 
 const updatedFields = storedFields.filter((field) => field !== 'id')
 

@@ -2,7 +2,6 @@
 // state, so a restart cannot lose it.
 
 import { isRejection } from '../../../hub/rejection.ts'
-import type { QuestionTerms } from '../../assembly/data.ts'
 import { both, type Change } from '../../model/change.ts'
 import { systemLine } from '../../model/lines.ts'
 import type { InAssembly } from '../../model/view.ts'
@@ -34,25 +33,18 @@ function annulFor(meeting: InAssembly, { poll }: EndedQuestion, { number }: Repl
   return isRejection(changed) ? null : both(undone.change, changed)
 }
 
-/** Annuls the declaration that the last question has counted. */
+/** Annuls the declaration that the last question has counted. Cancelling a demanded count does not keep it either. */
 export function replaceDeclaration(meeting: InAssembly): Change | null {
   const { parts, decided, questions } = meeting.assembly
   const last = parts.declared.at(-1)
-  if (!last || !isByCount(last) || !decided.has(last.poll)) return null
-  const isElection = last.kind === 'election' || last.bloc !== null
+  if (!last || !isByCount(last)) return null
+  const isCounted = decided.has(last.poll)
+  const isElection = isCounted && (last.kind === 'election' || last.bloc !== null)
   const count = { ...last, number: questions.get(last.poll) ?? 0, isElection }
   const declaration = declarationBefore(meeting, count)
-  return declaration ? annulFor(meeting, declaration, count) : null
-}
-
-/** Annuls a declaration as soon as its demanded count starts, so that cancelling the count cannot bring it back. */
-export function endDemanded(
-  meeting: InAssembly,
-  { purpose, number, repeats, census }: QuestionTerms,
-): Change | null {
-  const count = { number, repeats, hasQuorum: census.quorate, isElection: false }
-  const declaration = purpose && declarationBefore(meeting, count)
-  return declaration?.demands.length ? annulFor(meeting, declaration, count) : null
+  if (!declaration) return null
+  const wasDemanded = last.purpose !== null && declaration.demands.length > 0
+  return isCounted || wasDemanded ? annulFor(meeting, declaration, count) : null
 }
 
 /**

@@ -74,6 +74,7 @@ testMeetings('no declaration overrules a count, a demand or another declaration'
 const quorum = rules({ quorum: { at: 'vote', persons: 3, represented: true } })
 const leave = (meeting) => meeting.go(3, 'left')
 const anyway = { ...other, anyway: true }
+const unnoticed = (meeting) => meeting.run({ type: 'ended', subscriber: 103, member: 3, how: 'lost' })
 testMeetings(
   'a count replaces a declaration, unless only the declaration had a quorum',
   [quorum, start],
@@ -83,7 +84,9 @@ testMeetings(
     [declared(other), hold(whole, 1), { standing: [1, 2] }],
     [hold(other, 0), hold({ ...other, repeats: 1 }, 1), { standing: [1, 2] }],
     [declared(other), put(other), { type: 'abortpoll' }, { standing: [1] }],
-    [declared(other), demand(2), restart, put(other), { standing: [] }],
+    [declared(other), demand(2), restart, put(other), { type: 'abortpoll' }, { standing: [] }],
+    [declared(other), demand(2), hold(other, 1), { standing: [2] }],
+    [declared(other), demand(2), unnoticed, put(other), { type: 'endpoll', gone: [3] }, { standing: [1, 2] }],
     [declared(other), leave, hold(anyway, 1), { standing: [1, 2] }],
     [declared(other), demand(2), leave, put(anyway), { standing: [1] }],
     [leave, declared(anyway), hold(anyway, 1), { standing: [2] }],

@@ -37,7 +37,7 @@ export type Details = Readonly<{
   begins?: number
   /** The last day for members' motions, as YYYY-MM-DD, and whether it has ended in the meeting's zone. It follows from the rules. */
   motions?: Readonly<{ lastDay: string; isOver: boolean }>
-  /** The invited members whom the organiser has named as the board. No command sets it. */
+  /** The invited members whom the organiser has named as the board, and from the opening on those who have lately left it. No command sets it. */
   board?: readonly number[]
   /** What the meeting was made with, and no chair has looked at yet. This is absent if there is nothing. */
   unseen?: readonly ('rules' | 'agenda')[]

@@ -9,7 +9,7 @@ import type { MemberId } from '../../model/member.ts'
 import { changeIn } from '../../model/part.ts'
 import { type Poll, type Question, questionOf } from '../../model/poll.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
-import { refuse } from '../../model/rejections.ts'
+import { notPermitted, refuse } from '../../model/rejections.ts'
 import type { Form } from './data.ts'
 import type { Count, HallVote } from '../../voting/data.ts'
 import { namelessCount } from '../../voting/nameless-count.ts'
@@ -17,8 +17,10 @@ import { papersIn } from '../../voting/totals.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../../voting/names.ts'
 import { takesTotals } from '../../voting/secrecy.ts'
-import { hallVoteOf } from '../../voting/ledger.ts'
-import { papersInHall, papersRefusal } from '../../voting/several-papers.ts'
+import { hallVoteOf, withoutEntries } from '../../voting/ledger.ts'
+import { mostInHall, papersInHall, papersRefusal } from '../../voting/several-papers.ts'
+import { findingOf, recordFinding } from '../../voting/final-attendance.ts'
+import { enteredByName, offeredInHall } from './gone.ts'
 
 export const changeVote = (
   poll: number,
@@ -53,10 +55,6 @@ export function formOf(question: Question): Form {
   return isRanked(election?.method) ? 'rankings' : 'totals'
 }
 
-/** How many votes the hall can have: none of somebody whose vote in advance stands again. */
-export const mostInHall = (question: Question): number =>
-  papersInHall(question) - (question.manner ? 0 : (question.hall?.undone?.length ?? 0))
-
 /** Decides a command about the hall's part of the running vote. */
 export function decideCount(
   meeting: InAssembly,
@@ -72,7 +70,7 @@ export function decideCount(
     if (isAssent || question.declared || question.ledger.inHall === 0) return refuse('nothingToCount')
     return command.type === 'papercount'
       ? enter(question, by, command)
-      : confirm(meeting, question, by, command.version)
+      : confirm(meeting, question, by, command)
   }
   if (!isAssent) return refuse('notByAssent')
   if (command.type === 'adopt') return changeVote(question.id, { voters: {}, confirmedBy: by.name })
@@ -95,12 +93,6 @@ const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, membe
 
 /** A clerk who is also a member is one person, on whichever device. */
 const personOf = ({ id, ownMember }: Attendee): MemberId => ownMember ?? id
-
-/** The members whose votes officers could see by name, in this entry or an earlier one. */
-export const enteredByName = ({ count, omitted = [] }: HallVote): MemberId[] => [
-  ...omitted,
-  ...(count?.votes ?? []).map(({ member }) => member),
-]
 
 function enter(question: Question, by: Attendee, given: Count): Change | Rejection {
   const count = checked(question, given)
@@ -150,23 +142,37 @@ function checked(question: Question, given: Count): Count | Rejection {
   return members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
 }
 
-function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
+function confirm(
+  meeting: InAssembly,
+  question: Question,
+  by: Attendee,
+  { version, gone }: Extract<HallCommand, { type: 'confirmcount' }>,
+): Change | Rejection {
+  if (gone && !by.admin) return notPermitted
   const { id, answers, number, mode, election } = question
   const { last: _, isShared: __, ...hall } = hallVoteOf(question)
   if (hall.outdated !== undefined) return refuse('moreOnPaper')
   if (!hall.count || !hall.entered) return refuse('nothingEntered')
-  const { voters, count, entered } = hall
+  const { count, entered } = hall
   if (entered.version !== version) return refuse('countChanged')
   const isOwn = entered.member === personOf(by)
   if (isOwn && !by.admin) return refuse('ownCount')
   if (isOwn && meeting.assembly.rules.countedByTwo) return refuse('countedByTwo')
+  const offered = offeredInHall(meeting, question)
+  const finding = gone && findingOf(meeting, question, by, { about: 'hall', offered, gone })
+  const lost = finding?.gone.flatMap(({ member, votes }) => (offered.includes(member) ? votes : [])) ?? []
+  const left = { ...question, ledger: withoutEntries(question.ledger, lost) }
+  const papers = papersIn(count) + (count.invalid ?? 0)
+  if (lost.length > 0 && papers > mostInHall(left))
+    return refuse('tooFewStayed', { papers, voters: mostInHall(left) })
+  const { voters } = hallVoteOf(left)
   const confirmedBy = isOwn ? entered.name : by.name
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const cast = (count.votes ?? []).map((vote) => {
     const holder = voters[vote.member] ?? vote.member
     return { ...vote, ...(holder !== vote.member && { by: holder }) }
   })
-  const sums = { number, papers: papersIn(count), voters: papersInHall(question) }
+  const sums = { number, papers: papersIn(count), voters: papersInHall(left) }
   const lines = [
     ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
       systemLine('onPaper', { number, people }),
@@ -174,7 +180,8 @@ function confirm(meeting: InAssembly, question: Question, by: Attendee, version:
     systemLine('hallCounted', { ...sums, name: entered.name, by: confirmedBy }),
     ...(mode === 'named' ? votersLines(answers, namedIn(cast, nameOf), election) : []),
   ]
-  const confirmed = changeVote(id, { ...hall, confirmedBy }, lines)
+  const counted = changeVote(id, { ...hall, voters, confirmedBy }, lines, lost)
+  const confirmed = finding ? both(counted, recordFinding(id, finding)) : counted
   if (cast.length === 0) return confirmed
   return both(confirmed, change({ lines: [], votes: { poll: id, cast } }, { type: 'voted', votes: cast }))
 }

@@ -1,7 +1,7 @@
 // The data about the hall that is sent to `plenum.v1` clients (docs/clients/hall-protocol.md). Pages import these types.
 
 import type { MemberId } from '../../model/member.ts'
-import type { Count, HallVote } from '../../voting/data.ts'
+import type { Count, HallVote, SilentPeople } from '../../voting/data.ts'
 
 /** How somebody who is checked in votes: on a device of their own, at the booth, or on paper. */
 export type Way = 'device' | 'booth' | 'paper'
@@ -42,6 +42,8 @@ export type PaperCountData = Omit<
   notCounted?: string[]
   /** Those who were switched to a hand in this vote, with the names of those for whom they raise it too. Absent if none. */
   switched?: { member: MemberId; name: string; proxies: string[] }[]
+  /** Set if the chair is asked with the confirmation who has gone. */
+  silent?: SilentPeople
 }
 
 /** What tells somebody from another of the same name: their member number, or else their id after a `#`. */

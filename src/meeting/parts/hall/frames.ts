@@ -4,12 +4,14 @@ import type { MemberId } from '../../model/member.ts'
 import type { PartTelling } from '../../model/part.ts'
 import type { InAssembly } from '../../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
-import { formOf, mostInHall } from './count.ts'
+import { formOf } from './count.ts'
+import { askedInHall } from './gone.ts'
 import { byLastName } from '../../model/last-name.ts'
 import { nameIn } from '../../voting/names.ts'
 import { type Question, questionOf } from '../../model/poll.ts'
 import { areFew, takesTotals } from '../../voting/secrecy.ts'
 import { hallVoteOf, votesUsedBy } from '../../voting/ledger.ts'
+import { mostInHall } from '../../voting/several-papers.ts'
 
 function sumsOf(meeting: InAssembly): PartEvent {
   const { hall } = meeting.assembly.parts
@@ -74,6 +76,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
       voters: listed,
       ...(notCounted.length > 0 && { notCounted }),
       ...(switched.length > 0 && { switched }),
+      ...askedInHall(meeting, question),
       ...entry,
     },
   }

@@ -42,10 +42,15 @@ export const EnterCount = v.object({
   invalid: v.exactOptional(amount),
 })
 
+export const GoneField = v.object({
+  gone: v.exactOptional(v.array(idField(invalid('gone')), invalid('gone'))),
+})
+
 export const ConfirmCount = v.object({
   type: v.literal('confirmcount'),
   poll,
   version: idField(invalid('version')),
+  ...GoneField.entries,
 })
 
 export const Assent = v.object({ type: v.picklist(['adopt', 'object']), poll })

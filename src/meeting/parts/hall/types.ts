@@ -6,7 +6,7 @@ export type HallCommand =
   | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
   | { type: 'byhand'; poll: number; user: MemberId; undo?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
-  | { type: 'confirmcount'; poll: number; version: number }
+  | { type: 'confirmcount'; poll: number; version: number; gone?: MemberId[] }
   | { type: 'adopt' | 'object'; poll: number }
 
 export type HallTypes = {

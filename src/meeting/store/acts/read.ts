@@ -59,15 +59,21 @@ async function readAbsences(sql: ISql, meeting: number): Promise<Absence[]> {
   return rows.map(({ absence }) => absence)
 }
 
-/** A discharge bars only the board of the opening. */
+/** Leaving the board matters only where it has left somebody a vote on their discharge. */
 async function readRegroupedBoard(
   sql: ISql,
-  { meeting, circumstances, items }: WeighedFacts,
+  { meeting, circumstances, items, polls, bars }: WeighedFacts,
 ): Promise<Act[]> {
   if (!circumstances?.formerBoard) return []
   const discharges = items.filter(({ title }) => isBoardsDischarge(title)).map(({ id }) => id)
   const former = await readFormerBoard(sql, meeting.id)
-  return former.map((one) => ({ kind: 'regrouped', ...one, items: discharges, isBeforeOpening: true }))
+  return former.map((one) => ({
+    kind: 'regrouped',
+    ...one,
+    items: discharges,
+    polls: polls.flatMap(({ id }) => (bars.get(id)?.includes(one.member) ? [] : id)),
+    isBeforeOpening: true,
+  }))
 }
 
 async function withNames(sql: ISql, meeting: number, acts: FoundAct[]): Promise<FoundAct[]> {

@@ -67,7 +67,7 @@ async function readMinuteTakers(sql: ISql, meeting: number): Promise<MinuteTaker
   return shown.flatMap(({ name, by }) => (name === by ? [] : { name: withoutDirections(name), by }))
 }
 
-/** A discharge bars only the board of the opening, so these voters may have decided on their own. */
+/** If the board's discharge is on the agenda: the voters who may have decided on their own, unless they were barred. */
 export async function readFormerBoard(
   sql: ISql,
   meeting: number,
@@ -75,6 +75,18 @@ export async function readFormerBoard(
   const items = await sql<{ title: string }[]>`
     select title from plenum.item where meeting_id = ${meeting} and state <> 'withdrawn'`
   if (!items.some(({ title }) => isBoardsDischarge(title))) return []
+  return await readLeftBoard(sql, meeting)
+}
+
+/** At the opening, records whom a discharge concerns besides the present board. */
+export async function keepFormerBoard(tx: ISql, meeting: number): Promise<void> {
+  const former = (await readLeftBoard(tx, meeting)).map(({ member }) => member)
+  if (former.length > 0)
+    await tx`update plenum.assembly set former_board = ${former}::int[] where meeting_id = ${meeting}`
+}
+
+/** The voters who were taken off the board shortly before the opening. */
+async function readLeftBoard(sql: ISql, meeting: number): Promise<{ member: number; name: string }[]> {
   const removals = await readLoggedChanges(sql, {
     subjects: ['group_member'],
     fate: 'removed',

@@ -5,7 +5,7 @@ import { Points } from './result-points.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
 import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { Thresholds } from './shares.tsx'
-import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+import { quorumNoteOf, reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
 import type { VoteHead } from '../../../meeting/long/data.ts'
 import type { Item } from '../live/assembly/items.ts'
@@ -22,6 +22,15 @@ type DecidedProps = {
   agenda?: readonly Item[]
   isFinal?: boolean
   children: ComponentChildren
+}
+
+export function QuorumNote({ result }: { result: Result }): JSX.Element | null {
+  const note = quorumNoteOf(result)
+  return note === '' ? null : (
+    <p class="no-quorum">
+      <b>{note}</b>
+    </p>
+  )
 }
 
 /** The verdict of a vote and the numbers of its method. Stages and pairs are left to `children`, which come last. */
@@ -41,6 +50,7 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
           {word}
         </p>
       )}
+      <QuorumNote result={result} />
       {text !== '' && <ClippedText lines={3}>{plainWording({ text })}</ClippedText>}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}

@@ -1,4 +1,4 @@
-import { lacksTurnout, verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
+import { finalCensus, lacksTurnout, verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
 import type { Outcome } from '../live/assembly/protocol.ts'
 import type { Result } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
@@ -12,6 +12,7 @@ import { type Reason, reasonText } from '../../../meeting/voting/reason-words.ts
 import { type MotionOutcome, outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { putAs } from './words.ts'
+import { noQuorumTexts } from '../../../meeting/documents/minutes/no-quorum.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
 export type Verdict = { word: string; isWon: boolean }
@@ -51,7 +52,13 @@ export function motionVerdict(
 
 /** A vote without a quorum leaves an earlier one standing, which the item's outcome then goes by. */
 function isOutranked({ census, purpose, item, items, outcome }: Result, agenda: readonly Item[]): boolean {
-  if (census?.quorate !== false || !purpose || purpose === 'side' || outcome?.carried === null) return false
+  if (
+    finalCensus(census, outcome)?.quorate !== false ||
+    !purpose ||
+    purpose === 'side' ||
+    outcome?.carried === null
+  )
+    return false
   const id = items ? items[outcome?.winner ?? 0] : item
   const verdict = agenda.find((one) => one.id === id)?.outcome?.verdict
   return verdict === 'voted' || verdict === (outcome?.carried ? 'rejected' : 'carried')
@@ -99,6 +106,13 @@ export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict
   }
 }
 
+/** It is empty unless a result had no quorum. */
+export function quorumNoteOf({ census, outcome, annulled }: Result): string {
+  if (!census || !outcome || annulled) return ''
+  const voters = isUncounted(outcome) ? 0 : outcome.electors - outcome.notVoted
+  return noQuorumTexts(census, outcome, voters, outcomeTexts).join('')
+}
+
 /** The sentences that explain a verdict, but for its thresholds and what is `shown` otherwise. `isFinal`: nobody can decide a tie any more. */
 export function reasonsOf(result: Result, isFinal = false, shown: readonly Reason['type'][] = []): string[] {
   const { outcome } = result
@@ -116,6 +130,7 @@ export function reasonsOf(result: Result, isFinal = false, shown: readonly Reaso
           : reasonText(one, reasonTexts),
       ),
     ...onlySentences(result.census),
+    ...(outcome.attendance ? [outcomeTexts('withoutGone', { n: outcome.attendance.gone.length })] : []),
   ]
 }
 
@@ -137,9 +152,10 @@ export const turnoutOf = (
   ].join(' ')
 
 /** A result for screen readers, or null if no rule decided it. */
-export function spokenResult(result: Result, agenda: readonly Item[] = []): string | null {
-  const { outcome } = result
-  if (!outcome) return null
+export const spokenResult = (result: Result, agenda: readonly Item[] = []): string | null =>
+  result.outcome ? `${spokenOutcome(result, result.outcome, agenda)} ${quorumNoteOf(result)}`.trim() : null
+
+function spokenOutcome(result: Result, outcome: Outcome, agenda: readonly Item[]): string {
   if (outcome.assent && !result.bloc && !result.annulled) return t('result.assent')
   if (isUncounted(outcome) || result.annulled)
     return [`${verdictOf(result, agenda).word}.`, ...reasonsOf(result)].join(' ')

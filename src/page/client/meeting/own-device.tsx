@@ -20,7 +20,8 @@ const [{ isBesideSite }, link] = await Promise.all([
   readOwnLink(pagePath),
 ])
 
-export const CopyOwnLink = (): JSX.Element | null => (link === null ? null : <CopyLink link={link} look="slim" />)
+export const CopyOwnLink = (): JSX.Element | null =>
+  link === null ? null : <CopyLink link={link} look="slim" />
 
 /** Forgetting leaves the meeting, so it stands only beside that warning, or after it. Stored papers stay: a lost one cannot be replaced. */
 export function OwnDevice(): JSX.Element | null {

@@ -7,20 +7,29 @@ import { decisionsShown, isReworded, isUnopposed, outcomeShown, type ShownOutcom
 import { openBadge, OwnerLine } from './open-badge.tsx'
 import './outcome.css'
 import { t } from './texts.ts'
+import { outcomeTexts } from '../ballot/texts.ts'
 
 type OutcomeProps = { item: Item; shown?: ShownOutcome | null }
 
 /** It belongs beside `OutcomeWords`, or beside the item's text. */
 export function OutcomeBadge({ item, shown = outcomeShown(item) }: OutcomeProps): JSX.Element | null {
   if (!shown) return null
-  const { verdict, isDeclared, isAccepted, how, whole } = item.outcome ?? {}
+  const { verdict, isDeclared, isAccepted, how, whole, lacksQuorum } = item.outcome ?? {}
+  const quorum = lacksQuorum && ` · ${outcomeTexts('withoutQuorum')}`
   // The chair's words can be a sentence, which no badge holds.
-  if (how) return <bdi class="outcome-how">{shown.outcome}</bdi>
+  if (how)
+    return (
+      <bdi class="outcome-how">
+        {shown.outcome}
+        {quorum}
+      </bdi>
+    )
   const declared = isUnopposed(item) ? 'outcome.unopposed' : 'outcome.declared'
   const isPlain = verdict === 'voted' || whole !== undefined
   return (
-    <span class={shown.isAdopted ? 'badge' : isPlain ? 'badge plain' : 'badge no'}>
+    <span class={shown.isAdopted && !lacksQuorum ? 'badge' : isPlain ? 'badge plain' : 'badge no'}>
       {isDeclared && !isAccepted ? t(declared, { outcome: shown.outcome }) : shown.outcome}
+      {quorum}
     </span>
   )
 }

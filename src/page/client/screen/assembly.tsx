@@ -32,6 +32,7 @@ import { shortened } from '../../../edge/text/shortened.ts'
 import { AsMoved, DecisionList } from '../proceedings/outcome.tsx'
 import { useTimeUp } from '../ballot/time-up.ts'
 import { lacksTurnout } from '../../../meeting/voting/verdict.ts'
+import { QuorumNote } from '../ballot/decided.tsx'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -141,6 +142,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
           {t('runOff', { names: runOff })}
         </p>
       )}
+      <QuorumNote result={result} />
       <Wording item={{ text: shortened(decidedWords(result, agenda), maxDecidedText) }} />
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}

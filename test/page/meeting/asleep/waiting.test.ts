@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { assertAccessible, launchChromium, noChromium, picture, visit } from '../../../support/browser.ts'
 import { goOn, v1 } from '../../../support/desk-page.ts'
@@ -37,7 +36,7 @@ suite('a desk that waits for somebody', { skip: noChromium }, async () => {
     await chair.getByText('“Yes” has the most votes: 1 of 1.').first().waitFor()
   })
 
-  test('just after a secret count, the desk names whom the quorum rests on, and starts no vote until they have gone', async (t) => {
+  test('just after a secret count, the desk names whom the quorum rests on, and a counted vote can start all the same', async (t) => {
     const { house, meeting, desk, review, stored, result } = await openSleepyHall(t, browser, {
       phones: 0,
       sleepers: 5,
@@ -57,16 +56,17 @@ suite('a desk that waits for somebody', { skip: noChromium }, async () => {
     await Promise.all(ballots.map((ballot) => stampOf(house.nodes[0], checker.vote.poll, ballot)))
     await result()
 
-    await review(2)
+    await goOn(desk, 'Next: Motion 2')
     const hasGone = button(desk, `Has gone: ${meeting.name(5)}`)
     for (const viewport of [smallPhone, laptop]) {
       await desk.setViewportSize(viewport)
-      await assertInSight(hasGone, button(desk, 'Start the vote', { disabled: true }))
+      await assertInSight(hasGone, button(desk, 'Put to the vote'))
       await picture(desk, `unsure-quorum-${viewport.width}`)
     }
     await assertAccessible(desk)
-    await press(hasGone)
-    await assertInSight(button(desk, 'Start without a quorum'))
-    assert.equal((await stored()).number, 1)
+    await goOn(desk, 'Put to the vote', 'Start the vote', 'End and count')
+    await press(desk.getByRole('dialog').getByRole('checkbox', { name: /^Has gone/ }))
+    await press(button(desk.getByRole('dialog'), 'End and count'))
+    await assertInSight(desk.getByText('There was no quorum at this vote.', { exact: true }))
   })
 })

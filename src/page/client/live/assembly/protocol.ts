@@ -54,6 +54,7 @@ export type Papers = {
 export type Seal = SealData
 export type Missing = MissingData
 export type MissingPersons = Missing['persons']
+export type SilentPeople = NonNullable<Missing['silent']>
 export type MissingPerson = MissingPersons['people'][number]
 
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
@@ -158,7 +159,7 @@ export type AssemblyCommand =
   | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
   | { type: 'byhand'; poll: number; user: number; undo?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
-  | { type: 'confirmcount'; poll: number; version: number }
+  | { type: 'confirmcount'; poll: number; version: number; gone?: readonly number[] }
   | { type: 'adopt' | 'object'; poll: number }
   | { type: 'demandcount'; poll: number; name?: string }
   | { type: 'setbooth'; key: string }

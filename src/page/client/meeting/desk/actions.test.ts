@@ -277,7 +277,7 @@ test('before a vote is ended the chair hears who is missing, and of a secret vot
   const skipped = (poll: object, of: number) =>
     during(poll, { missing: { poll: of, persons } }).main.ask?.skips
   assert.deepEqual([skipped({}, 7), skipped({ phase: 'papers' }, 7)], [persons, persons])
-  assert.deepEqual([skipped({}, 6)?.people, skipped({ phase: 'urn', papers: 6 }, 7)?.people], [[], []])
+  assert.deepEqual([skipped({}, 6), skipped({ phase: 'urn', papers: 6 }, 7)], [null, null])
   assert.equal(during({}).main.ask?.more, 'ask.countMore')
   const after = (...all: object[]) =>
     during({ phase: 'urn', papers: 6 }, { log: { chunks: [{ lines: all.map((said) => ({ said })) }] } }).main

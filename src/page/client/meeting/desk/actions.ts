@@ -1,6 +1,6 @@
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
-import type { MissingPersons } from '../../live/assembly/protocol.ts'
+import type { MissingPersons, SilentPeople } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { aftermathOf } from './aftermath.ts'
@@ -46,6 +46,8 @@ import { atDividing, dividing, undoingDivision } from './division.ts'
 import { stateChange } from '../../forms/prepare/item-changes.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
+export type Skips = MissingPersons & { silent?: SilentPeople }
+
 export type Action = {
   says: Key
   values?: Record<string, string | number>
@@ -62,8 +64,8 @@ export type Action = {
   annuls?: { poll: number; isMistyped?: true } | { item: number }
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
   mayStand?: boolean
-  /** A question that the user has to answer first. `skips` are those without whom the meeting would go on. */
-  ask?: { title: Key; more: Key; yes: Key; also?: string; skips?: MissingPersons }
+  /** A question that the user has to answer first. `skips` are those without whom the meeting would go on, or null if it cannot name them. */
+  ask?: { title: Key; more: Key; yes: Key; also?: string; skips?: Skips | null }
 }
 
 /**

@@ -32,8 +32,12 @@ function withDrawnOrder(command: Command, { assembly }: State): Command {
   return { ...command, answers: [...shuffled(names), ...command.answers.slice(names.length)] }
 }
 
-const withGone = (command: Command, gone: readonly number[]): Command =>
-  'gone' in command ? { ...command, gone } : command
+/** Even an empty `gone` says that the chair has found everybody else present, so it is null unless the names were shown. */
+function withGone(command: Command, gone: readonly number[] | null): Command {
+  if (command.type === 'gone' || !('gone' in command)) return command
+  const { gone: _, ...unasked } = command
+  return gone ? { ...command, gone } : unasked
+}
 
 type ButtonProps = {
   action: Action
@@ -83,7 +87,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   const perform = (): void => {
     if (annuls) client.give({ type: 'annul', ...annuls, reason })
     for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
-      client.give(withGone(withDrawnOrder(command, state), gone))
+      client.give(withGone(withDrawnOrder(command, state), ask?.skips ? gone : null))
     if (set) onChange(set)
     if (says === 'do.chooseMajority') showMajority()
     else if (action.asksMajority) leadToMajority()
@@ -120,7 +124,9 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         >
           {!stands && <p>{t(ask.more, values)}</p>}
           {ask.also && <p dir="auto">{ask.also}</p>}
-          {ask.skips && <Skipped state={state} persons={ask.skips} gone={gone} onChange={setGone} />}
+          {ask.skips !== undefined && (
+            <Skipped state={state} persons={ask.skips} gone={gone} onChange={setGone} />
+          )}
           <ActionBox {...{ action, state, stands }} />
           {annuls && (
             <Text

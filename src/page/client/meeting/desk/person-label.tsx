@@ -13,18 +13,20 @@ const reasonOf = (
 export const isAway = (state: State, person: MissingPerson): boolean =>
   ['lost', 'hidden'].includes(reasonOf(state, person))
 
-/** A person whose vote is missing, with all that the desk knows of why. */
-export function PersonLabel({ state, person }: { state: State; person: MissingPerson }): JSX.Element {
+type Props = { state: State; person: MissingPerson; note?: string | undefined }
+
+/** A person whose vote is missing, with all that the desk knows of why, or else with a `note`. */
+export function PersonLabel({ state, person, note }: Props): JSX.Element {
   const { id, name, isCheckedIn, proxies } = person
   const { call, place } = state.details
   const reason = reasonOf(state, person)
-  const notes = [
+  const whereabouts = [
     ...(isCheckedIn && reason !== 'booth'
       ? [t('voting.checkedIn', { isOnline: String(call !== '' && place === '') })]
       : []),
     ...(reason === 'here' ? [] : [t(`voting.${reason}`)]),
-    ...(proxies ? [t('voting.proxies', { n: proxies })] : []),
   ]
+  const notes = [...(note ? [note] : whereabouts), ...(proxies ? [t('voting.proxies', { n: proxies })] : [])]
   return (
     <span>
       <bdi>{id === state.you?.id ? t('voting.you') : name}</bdi>

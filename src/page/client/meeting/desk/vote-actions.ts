@@ -3,7 +3,7 @@
 import { isTimeUp } from '../../ballot/time-up.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { steadyNow } from '../../kit/clock.ts'
-import type { MissingPersons } from '../../live/assembly/protocol.ts'
+import type { SilentPeople } from '../../live/assembly/protocol.ts'
 import { isLastCall } from '../../live/log.ts'
 import { draftOf } from '../../live/prepared.ts'
 import type { Draft, Poll } from '../../live/protocol.ts'
@@ -16,7 +16,7 @@ import type { Action, Actions } from './actions.ts'
 export function starting({ assembly, asleep }: State, terms: Draft): Pick<Action, 'give' | 'ask'> {
   const give = [{ type: 'newpoll', ...draftOf({ ...terms, gone: [] }) } as const]
   if (terms.kind === 'plain') return { give }
-  if (asleep?.unsure) return {}
+  if (asleep?.unsure && terms.manner === 'assent') return {}
   if (assembly?.rules.latecomersVote) return { give }
   // The server has yet to say who is asleep.
   if (!asleep) return {}
@@ -25,7 +25,17 @@ export function starting({ assembly, asleep }: State, terms: Draft): Pick<Action
   return { give, ask: { title: 'ask.start', more: 'ask.startMore', yes: 'ask.startYes', skips } }
 }
 
-const nobody: MissingPersons = { count: 0, people: [] }
+/** The chair is asked who has gone only if the result could depend on it. */
+function confirming(poll: number, version: number, silent: SilentPeople | undefined): Action {
+  const give = [{ type: 'confirmcount', poll, version, gone: [] }] as const
+  if (!silent) return { says: 'do.confirmCount', give }
+  const skips = { count: 0, people: [], silent }
+  return {
+    says: 'do.confirmCount',
+    give,
+    ask: { title: 'ask.confirm', more: 'ask.confirmMore', yes: 'do.confirmCount', skips },
+  }
+}
 
 export function atVote(state: State, running: Poll): Actions {
   const { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner, bloc } = running
@@ -43,7 +53,8 @@ export function atVote(state: State, running: Poll): Actions {
   const hasClock = !manner && isCountedDown(secondsLeft(state.pollEndsAt, steadyNow()))
   const others = hasClock ? { beside: extend(1), links: [extend(5), abort] } : { links: [abort] }
   // An open ballot box has no names.
-  const skips = state.missing?.poll === poll && phase !== 'urn' ? state.missing.persons : nobody
+  const missing = state.missing?.poll === poll && phase !== 'urn' ? state.missing : null
+  const skips = missing && { ...missing.persons, ...(missing.silent && { silent: missing.silent }) }
   if (manner === 'assent') {
     const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
     return {
@@ -64,11 +75,9 @@ export function atVote(state: State, running: Poll): Actions {
     return { main: { says: 'wait.key' }, beside: extend(1), links: [giveUp] }
   }
   if (hall && !hall.isConfirmed) {
-    const entered = countIn(state)?.entered
+    const { entered, silent } = countIn(state) ?? {}
     const version = entered && mayConfirm(state, entered) && entered.version
-    const main: Action = version
-      ? { says: 'do.confirmCount', give: [{ type: 'confirmcount', poll, version }] }
-      : { says: 'wait.hall' }
+    const main: Action = version ? confirming(poll, version, silent) : { says: 'wait.hall' }
     return { main, ...others }
   }
   if (phase === 'urn' && isLastCall(state.log, number)) return { main: { says: 'wait.ballots' }, ...others }

@@ -5,7 +5,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Result } from '../../live/protocol.ts'
 import { declaredOutcome } from '../../../../meeting/voting/declaration.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
-import { lacksTurnout } from '../../../../meeting/voting/verdict.ts'
+import { finalCensus, lacksTurnout } from '../../../../meeting/voting/verdict.ts'
 import { rivalsOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { carriesPlace } from '../../../../meeting/parts/agenda/joint-words.ts'
 
@@ -102,7 +102,7 @@ function isOutcomeOf(
     purpose ? purpose !== 'side' && (items ?? [item]).includes(id) : [item, ...(items ?? [])].includes(id)
   const own = results.filter((one) => isOnItem(one) && one.outcome && !isAnnulled(one))
   const hasQuorum = ({ census, outcome: counted }: Result): boolean =>
-    census?.quorate !== false && !(counted && lacksTurnout(counted))
+    finalCensus(census, counted)?.quorate !== false && !(counted && lacksTurnout(counted))
   // Of questions without a purpose, any may be the one that put the item.
   const isKnown = own.length > 0 && own.every(({ purpose }) => purpose)
   const stands = isKnown ? own.findLast(hasQuorum) : undefined

@@ -23,6 +23,7 @@ import { usualWords } from '../desk/review.ts'
 import { canReplace, isTypingUp } from './change.ts'
 import { needsDesk, type TypedDecision } from './decision.tsx'
 import type { Relation } from '../../../../meeting/parts/agenda/standing/data.ts'
+import { outcomeTexts } from '../../ballot/texts.ts'
 
 type RowProps = {
   item: Item
@@ -143,6 +144,7 @@ export function Decided({ state, item, facts, isChanging, onChange }: DecidedPro
   return (
     <>
       {item.outcome?.verdict === 'elected' && <b dir="auto">{t.list(item.outcome.names)}</b>}
+      {item.outcome?.lacksQuorum && <b>{outcomeTexts('noQuorum')}</b>}
       {own.map((poll) => {
         const { id, question, decision, item: on } = poll
         if (decision?.kind !== 'motion' || !decision.outcome) return null

@@ -31,7 +31,7 @@ function printSheet(props: Props): void {
     document.body.classList.remove('prints-postal-sheet')
   }
   addEventListener('click', putAway, { capture: true, once: true })
-  print()
+  window.print()
 }
 
 /** Offers the sheet, if confirming will delete the totals. */

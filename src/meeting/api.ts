@@ -118,7 +118,7 @@ export {
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
-export { isMotion, readMotions, readWaitingMotions } from './preparation/motions.ts'
+export { isMotion, readMotions, readWaitingMotions } from './parts/agenda/motions/store.ts'
 export { losingProxyOrMotion, readGivenProxy, readHeldProxies, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
 export { createDetails, renameInComingMeetings, storePlace, storeZone } from './preparation/scheduling.ts'
@@ -166,8 +166,20 @@ export { tellOfHandOver } from './long/hand-over.ts'
 export { figureTexts } from './documents/decision/texts.ts'
 export { readLeavingMemos } from './store/sent/leaving-memos.ts'
 export { retitled, standsUnderTitle } from './parts/agenda/standing/titles.ts'
-export { markedPassages, type MarkedPassage } from './documents/minutes/changes.ts'
-export { competitorsOf } from './parts/agenda/standing/clashes.ts'
-export { isNumbered, paragraphsOf } from './parts/agenda/standing/passages.ts'
+export {
+  ballotTextsIn,
+  changeTextsIn,
+  markedOldAndNew,
+  markedPassages,
+  type MarkedPassage,
+} from './documents/minutes/changes.ts'
+export { asAmended } from './parts/agenda/standing/amended.ts'
+export { namingPlaces } from './parts/agenda/standing/change.ts'
+export type { Place } from './parts/agenda/standing/data.ts'
+export { amendmentName } from './parts/agenda/standing/names.ts'
+export { renumbered } from './parts/agenda/standing/numbers.ts'
+export { hasNumbers, numbersOf, paragraphsOf } from './parts/agenda/standing/paragraphs.ts'
+export { numbersChangedBy, placesOf } from './parts/agenda/standing/passages.ts'
+export { onSameParagraph } from './parts/agenda/standing/same-paragraph.ts'
 export { recommendationText } from './documents/minutes/recommendation.ts'
 export type { Recommends } from './parts/agenda/data.ts'

@@ -418,6 +418,7 @@ const migrations: Migrations = {
   186: `
   alter table plenum.poll add finding jsonb, add left_out jsonb;
   alter table plenum.assembly add former_board integer[]`,
+  188: 'alter table plenum.item add numbers text, add original_numbers text, add is_declined boolean, add present_wording text',
 }
 
 const site: ForeignTables = {

@@ -62,7 +62,7 @@ const valueForms = new Map([
     membership_member.expiry_warning_sent membership_member.country_exception
     long_vote.held_until long_vote.run_off_of long_vote.made_as long_vote.terms.standingGroup.group
     attachment.meeting_id attachment.sha256 attachment.added_at attachment.bytes attachment.is_late attachment.is_filed_later
-    item.proposed_by item.original_text item.was_heading item.attached_at item.draft.item item.draft.class.group item.draft.barredGroup.group item.draft.barredGroup.members
+    item.proposed_by item.original_text item.numbers item.original_numbers item.is_declined item.was_heading item.attached_at item.draft.item item.draft.class.group item.draft.barredGroup.group item.draft.barredGroup.members
     mandate.meeting_id mandate.principal_id mandate.source mandate.granted_at roll.place_of`,
   ),
 ])

@@ -2,8 +2,19 @@
 
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import {
-  competitorsOf,
-  isNumbered,
+  amendmentName,
+  asAmended,
+  ballotTextsIn,
+  changeTextsIn,
+  hasNumbers,
+  markedOldAndNew,
+  namingPlaces,
+  numbersChangedBy,
+  numbersOf,
+  onSameParagraph,
+  type Place,
+  placesOf,
+  renumbered,
   markedPassages,
   type MarkedPassage,
   minutesTexts,
@@ -15,7 +26,7 @@ import { type InvitationTexts, itemLine, type Notice, postTextsIn } from './noti
 type Item = Notice['agenda'][number]
 
 /** `number` stands in the margin. */
-type Paragraph = Readonly<{ number?: number; pieces: MarkedPassage['pieces'] }>
+type Paragraph = Readonly<{ number?: string; pieces: MarkedPassage['pieces'] }>
 
 export type BookEntry = Readonly<{ heading: string; isAmendment: boolean; paragraphs: Paragraph[] }>
 
@@ -29,34 +40,78 @@ del + ins { margin-inline-start: .25em; }
 
 const plain = (text: string): Paragraph[] => (text === '' ? [] : [{ pieces: [{ text, mark: 'same' }] }])
 
-function amendmentEntry({ agenda }: Notice, item: Item, original: string, t: InvitationTexts): BookEntry {
-  const passages = markedPassages(original, item.text, minutesTexts(t.language))
-  const rivals = competitorsOf(agenda, item).map(({ label }) => label)
-  const title = t.list(passages.flatMap(({ label }) => label || [])) || item.title
+function numbered(motion: Item): Paragraph[] {
+  const numbers = numbersOf(motion)
+  return paragraphsOf(motion.text).map((text, n) => ({
+    number: numbers[n] ?? '',
+    pieces: [{ text, mark: 'same' }],
+  }))
+}
+
+/** Of a paragraph that has changed since, only so many characters stay around each change. */
+const outdatedContext = 20
+
+/** An amendment has the numbers and the words that its motion has now. One whose paragraph has changed says so. */
+function amendmentInMotion(
+  item: Item,
+  motion: Item,
+  t: InvitationTexts,
+): { places: Place[]; paragraphs: Paragraph[] } {
+  const present = motion.text || motion.title
+  const text = asAmended(present, item)
+  const own = {
+    ...item,
+    numbers: hasNumbers(motion) ? item.numbers || renumbered(motion, item.original ?? '') : '',
+  }
+  const shown = own.numbers === '' && text !== null ? { original: present, text } : own
+  const passages = markedPassages(
+    shown,
+    minutesTexts(t.language),
+    text === null ? outdatedContext : undefined,
+  )
+  const places = placesOf(shown)
+  if (text !== null) return { places, paragraphs: passages }
+  const changed = numbersChangedBy(own)
+  const now = numbered(motion).filter(({ number = '' }) => changed.includes(number))
+  return { places, paragraphs: [...now, ...plain(t('notice.overtaken')), ...passages] }
+}
+
+function amendmentEntry({ agenda }: Notice, item: Item, motion: Item, t: InvitationTexts): BookEntry {
+  const { places, paragraphs } = amendmentInMotion(item, motion, t)
+  const others = onSameParagraph(agenda, item).map(({ label }) => label)
+  const isNamed = places.length > 0 || namingPlaces(item) !== null
+  const title = isNamed ? amendmentName(places, '', ballotTextsIn(t.language)) : item.title
   const heading = [
     itemLine({ label: item.label, title }),
     item.mover,
-    rivals.length > 0 && t('notice.competes', { labels: t.list(rivals) }),
+    others.length > 0 && t('notice.sameParagraph', { labels: t.list(others) }),
   ]
   const reason = item.background ? t('notice.reason', { reason: item.background }) : ''
   return {
     heading: heading.filter(Boolean).join(' · '),
     isAmendment: true,
-    paragraphs: [...passages, ...plain(reason), ...plain(recommendationText(item, minutesTexts(t.language)))],
+    paragraphs: [
+      ...paragraphs,
+      ...plain(reason),
+      ...plain(recommendationText(item, minutesTexts(t.language))),
+    ],
   }
 }
 
+const oldAndNew = (presentWording: string, text: string, { language }: InvitationTexts): Paragraph[] => [
+  ...plain(
+    minutesTexts(language)('labelled', { label: changeTextsIn(language)('oldAndNew'), text: '' }).trim(),
+  ),
+  { pieces: markedOldAndNew(presentWording, text) },
+]
+
 export function bookEntry(notice: Notice, item: Item, t: InvitationTexts): BookEntry {
-  const { kind, text, original, mover, background, hasMinutes } = item
-  if (kind === 'amendment' && original) return amendmentEntry(notice, item, original, t)
+  const { kind, text, original, mover, background, presentWording, hasMinutes } = item
+  const motion = kind === 'amendment' && original && notice.agenda.find(({ id }) => id === item.parent)
+  if (motion) return amendmentEntry(notice, item, motion, t)
   // "The minutes are approved" alone would read as a fact.
   const words = hasMinutes && text !== '' ? postTextsIn(t.language)('approval.proposed', { text }) : text
-  const own =
-    kind === 'motion' && isNumbered(text)
-      ? paragraphsOf(text).flatMap((one, n) =>
-          plain(one).map((paragraph) => ({ ...paragraph, number: n + 1 })),
-        )
-      : plain(words)
+  const own = kind === 'motion' && hasNumbers(item) ? numbered(item) : plain(words)
   const isMoved = mover !== '' && (kind === 'motion' || kind === 'amendment')
   return {
     heading: [itemLine(item), ...(isMoved ? [mover] : [])].join(' · '),
@@ -64,6 +119,7 @@ export function bookEntry(notice: Notice, item: Item, t: InvitationTexts): BookE
     paragraphs: [
       ...plain(recommendationText(item, minutesTexts(t.language))),
       ...own,
+      ...(kind === 'motion' && presentWording && text !== '' ? oldAndNew(presentWording, text, t) : []),
       ...plain(background ? t('notice.background', { background }) : ''),
     ],
   }

@@ -83,6 +83,8 @@ export type Notice = Readonly<{
     state: string
     mover: string
     original?: string
+    numbers?: string
+    presentWording?: string | null
     recommends?: Recommends
     recommendedBy?: string
     recommendedFor?: string
@@ -150,7 +152,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text, 'background', background, 'isElection', kind = 'election',
-          'kind', kind, 'parent', parent_id, 'state', state, 'mover', mover,
+          'kind', kind, 'parent', parent_id, 'state', state, 'mover', mover, 'numbers', coalesce(numbers, ''), 'presentWording', present_wording,
           'recommends', recommends, 'recommendedBy', recommended_by, 'recommendedFor', recommended_for, 'original', coalesce(original_text, ''),
           'hasMinutes', exists (select from plenum.minutes where meeting_id = approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,

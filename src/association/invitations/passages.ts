@@ -136,3 +136,6 @@ export const guideOf = (notice: Notice, { hasVote }: Holder, base: string, t: In
   hasVote && !notice.vote ? [t('notice.guideAt', { address: base + guidePath(notice) })] : []
 
 export const signatureOf = ({ wording, association }: Notice): string => wording.signature || association
+
+export const mayAmend = ({ agenda }: Notice, { isGuest }: Holder): boolean =>
+  !isGuest && agenda.some(({ kind, hasMinutes }) => kind === 'motion' && !hasMinutes)

@@ -170,6 +170,8 @@ export type WrittenQuestion = {
   text: string
   /** The reasons for a meeting's motion, which are not voted on. */
   background?: string
+  /** The words that a meeting's motion would replace, which are not voted on either. */
+  presentWording?: string
   kind: Kind
   /** In an election these are the names. With nominations they are empty until the lot has drawn their order. */
   answers: string[]

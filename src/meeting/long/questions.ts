@@ -22,6 +22,7 @@ export type Question = {
   label: string
   text: string
   background?: string
+  presentWording?: string
   terms: Terms & { election?: Election }
   /** When a name was last withdrawn or put back. */
   changedAt?: Instant
@@ -97,6 +98,7 @@ export function shownQuestion(
   return {
     ...{ item, label, text, question: terms.question, kind: terms.kind, roles: terms.roles },
     ...(question.background && { background: question.background }),
+    ...(question.presentWording && { presentWording: question.presentWording }),
     answers: isClosed === false ? [] : terms.answers,
     majority: isRejection(full) ? null : (majorityFor(rules, full) ?? null),
     ...(terms.election && { election: terms.election }),

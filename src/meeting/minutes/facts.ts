@@ -94,7 +94,7 @@ export type AttachedMinutes = { meeting: number; title: string; code: string; ch
 
 export type TimedItemAct = ItemAct & { at: Moment }
 
-/** An agenda item. `notes` are the secretary's notes. Only an amendment has `original`. */
+/** An agenda item. `notes` are the secretary's notes. Only an amendment has `original`, and a motion's `originalNumbers` are those of `moved`. */
 export type MinutesItem = Pick<Item, Exclude<FieldWith<'sealed'>, 'parent' | 'followUp'>> & {
   parent?: number | null
   acts?: TimedItemAct[]
@@ -102,6 +102,8 @@ export type MinutesItem = Pick<Item, Exclude<FieldWith<'sealed'>, 'parent' | 'fo
   moved?: string | null
   /** The background in an invitation, if it was changed afterwards. It is empty if the invitation had none. */
   backgroundSent?: string
+  /** The same for its present wording. */
+  presentWordingSent?: string
   /** The title that a member gave their motion, if it has another now. */
   movedTitle?: string
   /** The member who sent the motion in, if `mover` is not their name. */

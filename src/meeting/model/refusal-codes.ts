@@ -167,7 +167,7 @@ export const refusalCodes = {
   substituteHasVote: forPeople('{name} has a vote already', '`roll` with `replaces`'),
   substitutionAffects: forPeople(
     'Confirm what ends with this substitution. Still present: {present}; proxies: {proxies}; votes in advance: {titles}',
-    '`roll` with `replaces` and without `confirmed`, if the delegate is present or anything ends. A value that has nothing to name is `none`',
+    '`roll` with `replaces` and without `confirmed`, if the delegate is present or anything ends. A value that has nothing to name is `none`, and `isHandedBack` is there if a delegate gets their place back',
   ),
   rollDuringVote: forPeople(
     'The roll cannot be changed during a question',
@@ -533,7 +533,7 @@ export const refusalCodes = {
   ),
   backgroundFrozen: forPeople(
     'Members have voted in advance on this motion, so its background cannot be changed',
-    '`item` and `items` with another `background`',
+    '`item` and `items` with another `background` or `presentWording`',
   ),
   itemSettled: forPeople(
     'Item {item} is carried or postponed already: leave it out',
@@ -603,7 +603,7 @@ export const refusalCodes = {
     '`reword`, `fall`',
   ),
   beyondAmendment: forPeople(
-    'These words go beyond the sentences of this amendment: move another for the rest',
+    'These words go beyond the paragraphs of this amendment: move another for the rest',
     '`reword`',
   ),
   amendsNothing: forPeople('This amendment changes nothing in the text', '`amend`'),

@@ -40,11 +40,16 @@ import { findMendedEntries } from '../minutes/mended-entries.ts'
 import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
 import { itemJson } from '../parts/agenda/item-sql.ts'
 
-/** SQL for an optional field of item `i`. An empty text is left out, and a motion has `moved` instead of `original`. */
+/** A motion has `moved` instead of `original`. An edited amendment always has `numbers`, by which it is told from one in older minutes. */
+const sealedValues: Partial<Record<StoredField, string>> = {
+  original: `case when i.kind = 'amendment' then i.original_text end`,
+  numbers: `case when i.kind = 'amendment' and i.original_text is not null then coalesce(i.numbers, '') else nullif(i.numbers, '') end`,
+  originalNumbers: 'case when i.moved_text = i.original_text then i.original_numbers end',
+}
+
+/** SQL for an optional field of item `i`. An empty text is left out. */
 const sealedValue = (column: string, field: StoredField): string =>
-  field === 'original'
-    ? `case when i.kind = 'amendment' then i.${column} end`
-    : `nullif(to_jsonb(i.${column}), '""')`
+  sealedValues[field] ?? `nullif(to_jsonb(i.${column}), '""')`
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<

@@ -137,11 +137,11 @@ test('elections as a bloc and annulled votes', async (t) => {
       const { chair, ask, vote, told, crash, get } = await assembly({
         kind: 'motion',
         title: 'Fee',
-        text: 'Pay 120. Do so in May',
+        text: 'Pay 120.\nDo so in May',
       })
       await chair(
-        { type: 'amend', item: 1, text: 'Pay 100. Do so in May' },
-        { type: 'amend', item: 1, text: 'Pay 120. Do so in June' },
+        { type: 'amend', item: 1, text: 'Pay 100.\nDo so in May' },
+        { type: 'amend', item: 1, text: 'Pay 120.\nDo so in June' },
       )
       const aside = await vote('A break?', { item: null }, [yes, yes, no, no])
       assert.match(await ask({ type: 'annul', poll: aside, reason: 'x' }, 1), /Permission|permitted/i)
@@ -154,7 +154,7 @@ test('elections as a bloc and annulled votes', async (t) => {
 
       const less = await vote('Less?', { item: 2, purpose: 'amendment' }, [yes, yes, yes, no])
       await vote('Later?', { item: 3, purpose: 'amendment' }, [yes, yes, yes, no])
-      await chair({ type: 'item', item: 1, text: 'Pay 100. Do so in June' })
+      await chair({ type: 'item', item: 1, text: 'Pay 100.\nDo so in June' })
       await vote('The wrong fee?', { item: 1, purpose: 'motion' }, [yes, yes, yes, yes])
       await crash()
       assert.match(await ask({ type: 'annul', poll: aside, reason: 'x' }), /no result/)
@@ -166,12 +166,12 @@ test('elections as a bloc and annulled votes', async (t) => {
       const { 1: motion, 2: amendment } = (await told()).items
       assert.deepEqual(
         [motion.text, motion.amended, motion.voted, amendment.voted, amendment.outcome.verdict],
-        ['Pay 120. Do so in May', true, false, false, 'annulled'],
+        ['Pay 120.\nDo so in May', true, false, false, 'annulled'],
       )
       await crash()
       await chair(
         { type: 'item', item: 2, state: 'withdrawn' },
-        { type: 'item', item: 1, text: 'Pay 120. Do so in June' },
+        { type: 'item', item: 1, text: 'Pay 120.\nDo so in June' },
       )
       await vote('The right fee?', { item: 1, purpose: 'motion' }, [yes, yes, yes, no])
       await chair({ type: 'finish' })

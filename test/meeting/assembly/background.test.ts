@@ -50,6 +50,35 @@ suite('a motion’s background', async () => {
     assert.deepEqual(await backgrounds(id), ['It leaks.'])
   })
 
+  test('a present wording is reported and frozen in the same way, and changes no version', async () => {
+    const items = [motion('Lights', 'Lights go out at ten.')]
+    const { meeting, open, hold, finish } = await call({ items, online: ['Bo', 'Cy', 'Di'] })
+    await meeting.on('Lights', 'item', { presentWording: 'Lights go out at nine.' })
+    await club.ok('POST', `/meetings/${meeting.id}/invitations/mails`, { whom: 'toInvite' })
+    assert.match(
+      await mails(),
+      /Changes to the present wording: Lights go out at \[removed: nine\]\[added: ten\]/,
+    )
+    await meeting.on('Lights', 'item', { presentWording: 'Lights go out at eight.' })
+    await open()
+    await hold('yy')
+    assert.match(await ask(meeting.desk, { type: 'item', item: 1, presentWording: '' }), /has been voted on/)
+    const { vote } = await finish()
+    assert.match(
+      flat((await vote.minutes('minutes.txt?form=full')).text),
+      /The present wording was changed after the invitation\. Present wording in the invitation\W+Lights go out at nine/,
+    )
+
+    const early = await prepareMeeting(club, { chair: ids.Ada, items: [roof] })
+    const asked = async () => (await early.vote.as(ids.Bo, 'json')).json.questions[0]
+    const before = await asked()
+    await early.give({ type: 'item', item: 1, presentWording: 'The roof stays.' })
+    assert.deepEqual(await asked(), { ...before, presentWording: 'The roof stays.' })
+    await early.vote.cast(ids.Bo, 0)
+    const change = { type: 'item', item: 1, presentWording: '', advanceKnown: true }
+    assert.match(await ask(early.desk, change), /cannot be changed/)
+  })
+
   test('it has the limit of a text, and counts towards those of proposals and of the agenda', async () => {
     const { meeting, phones } = await call({ items: [], online: ['Bo', 'Cy'] })
     const long = { title: 'Lights', background: 'x'.repeat(30_000) }

@@ -64,7 +64,7 @@ test('a congress is prepared, and held on two days', async (t) => {
   assert.equal(occurrences(mail, 'Branch 2.0 '), 1)
   for (const part of [
     /^2\. Programme · Jo$/m,
-    /^2\.3 Paragraph 3 · Dag · competes with 2\.2 and 2\.4\n +The federation pays for \[removed: 1003\]\[added: 3500\]/m,
+    /^2\.3 Paragraph 3 · Dag · same paragraph as 2\.2 and 2\.4\n +The federation pays for \[removed: 1003\]\[added: 3500\]/m,
     /^2\.8 After paragraph 12 · Ivo\n +\[added: The next congress reviews this programme\.\]$/m,
     /^3\. Walk 1\n +Recommendation of the committee: reject the motion/m,
   ])

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, toldOf } from '../../support/assembly.ts'
-import { programme } from '../../support/programme.ts'
+import { paragraphOf, programme } from '../../support/programme.ts'
 import { memberNames, motion, occurrences, RealMeeting } from '../../support/real-meeting.ts'
 import { sharedAssociation } from '../../support/shared-association.ts'
 
@@ -73,7 +73,7 @@ test('a competitor of a carried amendment is worded anew or falls, and an annulm
   await amend('Other', '1005', '1')
   assert.match(
     await invitation(),
-    /Reason: Prices have risen.*1\.2 Paragraph 3 · Bo · competes with 1\.1 and 1\.3/s,
+    /Reason: Prices have risen.*1\.2 Paragraph 3 · Bo · same paragraph as 1\.1 and 1\.3/s,
   )
   await meeting.open(...memberNames(6))
   const fall = (title: string) => ask(meeting.desk, { type: 'fall', item: meeting.item(title).id })
@@ -105,7 +105,7 @@ test('a competitor of a carried amendment is worded anew or falls, and an annulm
     /Replace “4500” by “3500”\.\s+As moved: Paragraph 3: Replace “1003” by “3500”\.\s+The chair worded it/,
   )
   for (const minutes of [short, full]) {
-    assert.match(minutes, /The chair let it fall without a vote/)
+    assert.match(minutes, /The chair let it fall without a vote, since its paragraph had changed/)
     assert.doesNotMatch(minutes, /Withdrawn|wording differs|Not announced/)
   }
 })
@@ -158,4 +158,78 @@ test('the chair changes the speaking time, and the rules stay', async () => {
   const { speaker, seconds } = await toldOf(meeting.desk, 'floor', (floor) => floor.speaker)
   assert.deepEqual([seconds, speaker.left <= 60_000], [60, true])
   assert.equal((await meeting.finish()).facts.rules.floor.seconds.speak, 180)
+})
+
+test('a paragraph has one number in the transcript and both minutes, also after a rewording', async () => {
+  const text = programme(8)
+  await meeting.call([motion('Programme', text)])
+  await amend('Strike', `${paragraphOf(2)}\n`, '')
+  await amend('Add', paragraphOf(4), `${paragraphOf(4)}\nWe sing.`)
+  await amend('More', '1007', '4500')
+  await amend('Some', '1007', '3500')
+  await meeting.open(...memberNames(6))
+  for (const [title, from, to] of [
+    ['Strike', `${paragraphOf(2)}\n`, ''],
+    ['Add', paragraphOf(4), `${paragraphOf(4)}\nWe sing.`],
+    ['More', '1007', '4500'],
+  ]) {
+    await put(title, won)
+    await confirm(from, to)
+  }
+  const original = meeting.item('Programme').text
+  await meeting.on('Some', 'reword', { original, text: original.replace('4500', '3500') })
+  await put('Some', lost)
+  await meeting.on('Programme', 'amend', {
+    text: original.replace('sing', 'dance').replace('1008', '8'),
+    mover: 'Cy',
+  })
+  const { title } = await toldOf(meeting.desk, 'agenda', ({ items }) => items[0]?.mover === 'Cy').then(
+    ({ items }) => items[0],
+  )
+  await meeting.hands(title, lost, {
+    purpose: 'amendment',
+    question: 'Amendment “Paragraphs 4a and 8 · Cy”',
+  })
+  await meeting.hands('Programme', won, { purpose: 'motion' })
+  const said = meeting.desk.lines().map(({ message }) => message)
+  assert.match(said.join('\n'), /¶ 7 The federation pays for \[4500 → 3500\].*¶ 4a We \[sing → dance\]/s)
+
+  const { short, text: full, facts } = await meeting.finish()
+  assert.equal(facts.items[0].numbers, '1 3-4 4a 5-8')
+  assert.match(short, /Paragraph 7: Replace “4500” by “3500”\.\s+As moved: Paragraph 7: Replace “1007”/)
+  assert.match(short, /Resolved:\s+¶ 1\s.*¶ 3\s.*¶ 4a\sWe sing\.\s+¶ 5\s/s)
+  assert.match(full, /As moved:\s+¶ 1\s.*¶ 2\s.*Amendment 1\.5: Paragraphs 4a and 8 · Cy/s)
+  for (const minutes of [short, full])
+    assert.doesNotMatch(minutes, /sing\. The federation.*→|Paragraph 6|wording differs/)
+})
+
+test('the motion book follows an edit of the motion', async () => {
+  const text = programme(5)
+  await meeting.call([motion('Programme', text)])
+  await amend('Fewer', '1002', '2')
+  await amend('More', '1004', '9000')
+  await meeting.on('Programme', 'item', {
+    text: `We walk.\n${text.replace('Branch 4.0 reports', 'Nobody reports')}`,
+  })
+  const [, book] = (await invitation()).split('1.1 ')
+  assert.match(
+    book,
+    /^Paragraph 3 · Bo.*1\.2 Paragraph 5 · Bo.*Nobody reports.*has since been changed.*<ins>9000/s,
+  )
+  assert.doesNotMatch(book, /Branch 4\.0 reports/)
+})
+
+test('a change of the club rules shows old and new, and only the new is resolved', async () => {
+  await meeting.call([motion('Rule 5', 'The board has seven members.')])
+  await meeting.on('Rule 5', 'item', { presentWording: 'The board has five members.' })
+  assert.match(await invitation(), /Changes to the present wording:.*<del>five<\/del><ins>seven<\/ins>/s)
+  await meeting.open(...memberNames(6))
+  await meeting.hands('Rule 5', won, { purpose: 'motion' })
+  const { short, text: full, facts } = await meeting.finish()
+  assert.equal(facts.polls[0].decision.text, 'The board has seven members.')
+  for (const minutes of [short, full])
+    assert.match(
+      minutes,
+      /Changes to the present wording: The board has \[removed: five\]\s*\[added: seven\]/,
+    )
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, beforeEach, test } from 'node:test'
-import { readWaitingMotions } from '../../../src/meeting/preparation/motions.ts'
+import { readWaitingMotions } from '../../../src/meeting/parts/agenda/motions/store.ts'
 import { prepareMeeting, roof, signedMinutes } from '../../support/advance.ts'
 import { ask, houseRules, toldOf } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'

@@ -3,10 +3,11 @@ import { after, suite, test, type TestContext } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask, toldOf } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
-import { launchChromium, noChromium, picture } from '../../support/browser.ts'
+import { launchChromium, noChromium, openPage, picture } from '../../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../../support/in-sight.ts'
 import { link } from '../../support/organise-vote.ts'
 import { chooseIn, lookAt, scrollAndPress, typeIn } from '../../support/preparing.ts'
+import { paragraphOf, programme } from '../../support/programme.ts'
 
 const mainButton = (page: Page, name: string) => button(page.locator('.foot'), name)
 
@@ -81,6 +82,45 @@ suite("preparing a meeting on the organiser's page", { skip: noChromium }, async
     await scrollAndPress(page.getByRole('button', { name: /^Accept/ }))
     await scrollAndPress(page.getByRole('table').getByRole('button', { name: /^1\.1 / }))
     await assertChanges('prepare-amendment-form')
+  })
+
+  test('the invitation leads to an amendment, and an edit of its paragraph is named', async (t) => {
+    const { id, chair, page } = await begin(t)
+    const text = programme(4)
+    await ask(chair, { type: 'item', kind: 'motion', title: 'Programme', text })
+    await ask(chair, { type: 'item', kind: 'motion', title: 'Dues', text: 'The dues are 30 pounds.' })
+    const { link: invitation } = await club.ok('POST', `/meetings/${id}/invitations/link`, { member: bo })
+    const phone = await openPage(t, browser, club.plenum, new URL(invitation).pathname, {
+      viewport: smallPhone,
+    })
+    await picture(phone, 'amend-way-invitation')
+    await scrollAndPress(button(phone, 'Move an amendment'))
+    await button(phone, '2 Dues').waitFor()
+    await picture(phone, 'amend-way-motions')
+    await press(button(phone, '1 Programme'))
+    await scrollAndPress(button(phone, 'Amend paragraph 2'))
+    await phone.getByLabel('Edit the text').fill('')
+    await press(button(phone, 'Move it'))
+    await assertInSight(
+      phone.getByText('“Paragraph 2 · Bo” is submitted'),
+      button(phone, 'Move an amendment'),
+    )
+    await picture(phone, 'amend-way-waiting')
+    const [stored] = await club.db.sql`select text from plenum.item where meeting_id = ${id} and id = 3`
+    assert.equal(stored.text, text.replace(`${paragraphOf(2)}\n`, ''))
+
+    await ask(chair, { type: 'amend', item: 1, text: text.replace('1003', '3') })
+    await ask(chair, { type: 'item', item: 1, text: text.replace('Branch 3.0', 'Nobody') })
+    await scrollAndPress(page.getByRole('button', { name: /^Decline/ }))
+    await assertInSight(page.getByText('The paragraph of 1.1 Programme: 1003 → 3 has changed'))
+    await page.getByRole('table').getByText('declined').waitFor()
+    await phone.getByText('declined').waitFor()
+    await lookAt(page, 'amend-way-prepare')
+    await scrollAndPress(button(page, '2 Dues'))
+    await scrollAndPress(page.getByText('It changes the club rules'))
+    await page.getByLabel('Present wording').fill('The dues are 25 pounds.')
+    assert.deepEqual(await page.locator('.changes :is(del, ins)').allInnerTexts(), ['25', '30'])
+    await lookAt(page, 'amend-way-rules')
   })
 
   test('rules, agenda and papers are made in one tab, while the chair stays in, and alone counts as present', async (t) => {

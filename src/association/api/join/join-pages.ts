@@ -23,7 +23,7 @@ import {
   postTextsIn,
   whenText,
 } from '../../invitations/notice.ts'
-import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
+import { advanceOffer, deadlineOf, mayAmend, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
 import { bookEntry, bookStyle, entryMarkup } from '../../invitations/motion-book.ts'
 import { footerOf } from './footer.ts'
@@ -117,9 +117,9 @@ function factMarkup(line: string, { call }: Notice, t: InvitationTexts): Markup 
 /** The meeting's page opens the form that the fragment names. */
 function actsAhead(notice: Notice, holder: Holder & Absence, t: InvitationTexts): Markup | null {
   if (notice.vote || notice.isOver || notice.start < new Date()) return null
-  const act = (name: 'proxy' | 'motion', label: string, hint: string[]): Markup =>
+  const act = (name: 'proxy' | 'motion' | 'amend', label: string, hint: string[]): Markup =>
     markup`<form id="${name}" method="post" action="#${name}"><button>${label}</button>${hint}</form>`
-  return markup`${mayGiveProxy(notice, holder) ? act('proxy', proxyLabel(holder, t), [holder.proxy ?? '']) : null}${mayMove(notice, holder) ? act('motion', t('join.motion'), deadlineOf(notice, holder, t)) : null}`
+  return markup`${mayGiveProxy(notice, holder) ? act('proxy', proxyLabel(holder, t), [holder.proxy ?? '']) : null}${mayMove(notice, holder) ? act('motion', t('join.motion'), deadlineOf(notice, holder, t)) : null}${mayAmend(notice, holder) ? act('amend', t('join.amend'), []) : null}`
 }
 
 /** It takes the place of the vote's dates, which may still lie ahead. */

@@ -5,7 +5,7 @@ import { digestText } from '../../parts/ballot/texts.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { breakBlocks } from './breaks.ts'
-import { changeBlocks, numberedBlocks } from './changes.ts'
+import { changeBlocks, nameByPlaces, numberedBlocks, oldAndNewBlocks, withSealedNumbers } from './changes.ts'
 import { adoptedText, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf } from './entries.ts'
 import { nominations } from './long.ts'
@@ -34,7 +34,11 @@ export function agenda(
   const { long } = facts
   const votesOn = (item: MinutesItem): Vote[] => votes.filter((vote) => vote.item === item)
   const opening = (item: MinutesItem): Block[] => [
-    headingOf(facts, { ...item, title: decidedTitle(facts, item, votes, t) }, t),
+    headingOf(
+      facts,
+      { ...item, title: nameByPlaces(item, t.language) ?? decidedTitle(facts, item, votes, t) },
+      t,
+    ),
     ...announcement(facts, item, t),
     ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
     ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
@@ -46,6 +50,8 @@ export function agenda(
     ...written('', recommendationText(item, t)),
     ...lines(item.backgroundSent === undefined ? [] : [t('background.changed')]),
     ...written(t('background.sent'), item.backgroundSent ?? ''),
+    ...lines(item.presentWordingSent === undefined ? [] : [t('presentWording.changed')]),
+    ...written(t('presentWording.sent'), item.presentWordingSent ?? ''),
     ...lines(
       item.approves
         ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
@@ -61,7 +67,7 @@ export function agenda(
       case 'report':
         return written(t('notes'), entry.item.notes)
       case 'lastText':
-        return amendedText(facts, entry.item, votes, t)
+        return [...amendedText(facts, entry.item, votes, t), ...oldAndNewBlocks(entry.item, t)]
       case 'fate':
         return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
       case 'task':
@@ -79,7 +85,15 @@ export function agenda(
     }
   }
   const back = (item: MinutesItem | undefined): Block[] =>
-    item ? [{ type: 'part', number: t('backTo', { label: item.label }), title: item.title }] : []
+    item
+      ? [
+          {
+            type: 'part',
+            number: t('backTo', { label: item.label }),
+            title: nameByPlaces(item, t.language) ?? item.title,
+          },
+        ]
+      : []
   const entries = entriesOf(facts, votes)
   const isOutside = ({ type, item }: Entry): boolean => type === 'vote' && !item
   const onAgenda = entries.filter((entry) => !isOutside(entry))
@@ -100,23 +114,20 @@ export function headingOf(
   return { type: isAmendment ? 'part' : 'item', number, title }
 }
 
-function movedText(
-  { kind, text, moved, original, asMoved }: MinutesItem,
-  votes: readonly Vote[],
-  t: MinutesTexts,
-): Block[] {
+function movedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  const { kind, text, moved, original, asMoved } = item
   const first = moved ?? asMoved?.text ?? text
   if (original !== undefined)
     return [
       ...(text === first && !asMoved
         ? []
-        : changeBlocks(t('asMoved'), asMoved?.original ?? original, first, t)),
+        : changeBlocks(t('asMoved'), { ...(asMoved ?? item), text: first }, t)),
       ...lines(asMoved ? [t('overtaken.reworded')] : []),
-      ...changeBlocks(t('change'), original, text, t),
+      ...changeBlocks(t('change'), item, t),
     ]
   if (first === text && votes.some((vote) => adoptedText(vote) === text))
-    return numberedBlocks(t('asMovedAndDecided'), text)
-  if (kind === 'motion') return numberedBlocks(t('asMoved'), first)
+    return numberedBlocks(t('asMovedAndDecided'), item, text)
+  if (kind === 'motion') return numberedBlocks(t('asMoved'), item, first)
   return written(first === text ? '' : t('asMoved'), first)
 }
 
@@ -130,10 +141,10 @@ function amendedText(
   const adopted = votes.filter(isAdopted)
   const last = adopted.findLast((vote) => vote.item === item && vote.isOnWhole)?.poll
   if (last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text)
-    return written(t('asDecided'), item.text)
+    return written(t('asDecided'), withSealedNumbers(item, item.text))
   const amendments = facts.items.filter((one) => amendedMotion(one) === item.id)
   const isAmended = adopted.some((vote) =>
     amendments.some((one) => (vote.isOnWhole && vote.item === one) || vote.carriedItems.includes(one)),
   )
-  return written(t(isAmended ? 'asAmended' : 'asReworded'), item.text)
+  return written(t(isAmended ? 'asAmended' : 'asReworded'), withSealedNumbers(item, item.text))
 }

@@ -60,7 +60,8 @@ function undecidedTexts(
   const isCountered = !item.wasHeading && rivalsOf(facts.items, item).length > 0
   if (state === 'withdrawn' && !isCountered && hasDecisionBelow(facts, item, votes))
     return [t('restWithdrawn')]
-  if (state === 'withdrawn' && item.hasFallen) return [t('overtaken.fell')]
+  if (state === 'withdrawn' && item.hasFallen)
+    return [t(item.numbers === undefined ? 'overtaken.fell' : 'overtaken.paragraph')]
   // The form that names the next meeting leaves a follow-up. A plain postponement does not.
   if (state === 'postponed' && item.followUp) return [t('postponed.next')]
   if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]

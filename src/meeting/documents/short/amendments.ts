@@ -2,8 +2,10 @@
 
 import { type Passage, replacementsIn } from '../../minutes/changed-words.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
-import { isNumbered, passagesOf, placeValues } from '../../parts/agenda/standing/passages.ts'
+import { hasNumbers } from '../../parts/agenda/standing/paragraphs.ts'
+import { type NumberedAmendment, passagesOf } from '../../parts/agenda/standing/passages.ts'
 import { amendedMotion } from '../../parts/agenda/tree.ts'
+import { ballotTextsIn, withSealedNumbers } from '../minutes/changes.ts'
 import { isAdopted } from '../minutes/decisions.ts'
 import type { ShortWording } from './texts.ts'
 
@@ -12,33 +14,34 @@ function replacementText({ before, after }: Passage, { short }: ShortWording): s
   return after === '' ? short('amendment.strike', { before }) : short('amendment.replace', { before, after })
 }
 
-function changeText(before: string | undefined, after: string, wording: ShortWording): string {
+function changeText(amendment: NumberedAmendment, wording: ShortWording): string {
+  const { original: before, text: after, numbers } = amendment
   const { t } = wording
   const replacements = (change: Passage): string =>
     replacementsIn(change)
       .map((one) => replacementText(one, wording))
       .join(' ')
-  if (!before || !isNumbered(before)) return before ? replacements({ before, after }) : ''
-  const passages = passagesOf(before, after, Infinity).map(({ place, pieces }) => {
+  if (!before || !hasNumbers({ text: before, numbers })) return before ? replacements({ before, after }) : ''
+  const passages = passagesOf(amendment, Infinity).map(({ place, pieces }) => {
     const side = (name: 'struck' | 'added'): string => pieces.map((one) => one.kept + one[name]).join('')
     const text =
       side('struck') === ''
         ? wording.short('amendment.insert', { after: side('added') })
         : replacements({ before: side('struck'), after: side('added') })
-    return place ? t('labelled', { label: t('paragraphs', placeValues(place)), text }) : text
+    return place ? t('labelled', { label: ballotTextsIn(t.language)('place', place), text }) : text
   })
   return passages.join('\n')
 }
 
 export const amendmentText = (item: MinutesItem, wording: ShortWording): string =>
-  changeText(item.original, item.text, wording) || [item.title, item.text].filter(Boolean).join('\n')
+  changeText(item, wording) || [item.title, item.text].filter(Boolean).join('\n')
 
 /** What a member had sent in, if an officer has edited it since, or what was moved against an earlier text. Otherwise it is empty. */
 export function amendmentAsSent(item: MinutesItem, wording: ShortWording): string {
   const { asMoved, isProposal, text } = item
   const moved = item.moved ?? asMoved?.text ?? text
   return asMoved || (isProposal && moved !== text)
-    ? changeText((asMoved ?? item).original, moved, wording)
+    ? changeText({ ...(asMoved ?? item), text: moved }, wording)
     : ''
 }
 
@@ -52,3 +55,7 @@ export function followsFromAmendments({ id, moved, text }: MinutesItem, wording:
   }
   return words === text
 }
+
+/** A motion's words have their numbers where its amendments refer to those. */
+export const withNumbersCited = (item: MinutesItem, words: string, { facts }: ShortWording): string =>
+  facts.items.some((one) => amendedMotion(one) === item.id) ? withSealedNumbers(item, words) : words

@@ -5,12 +5,13 @@ import { isDecided } from '../../minutes/acts/of-polls.ts'
 import type { MinutesItem } from '../../minutes/facts.ts'
 import { isLate } from '../../minutes/announced-words.ts'
 import { sittingDay } from '../../minutes/sittings.ts'
-import { isNumbered } from '../../parts/agenda/standing/passages.ts'
+import { isNumbered } from '../../parts/agenda/standing/paragraphs.ts'
 import { descendantsOf, isAmendment } from '../../parts/agenda/tree.ts'
 import { ownQuestion } from '../decision/decision.ts'
 import { announcement } from '../minutes/announced.ts'
 import { asides, type Block, lines, withFullStop, written } from '../minutes/block.ts'
 import { breakBlocks } from '../minutes/breaks.ts'
+import { oldAndNewBlocks } from '../minutes/changes.ts'
 import { decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
@@ -25,7 +26,7 @@ import type { Vote } from '../minutes/votes.ts'
 import { reasonTexts } from '../minutes/wording.ts'
 import { formatsOf } from '../record/formats.ts'
 import { warningReader } from '../warnings/reader.ts'
-import { amendmentAsSent, amendmentText, followsFromAmendments } from './amendments.ts'
+import { amendmentAsSent, amendmentText, followsFromAmendments, withNumbersCited } from './amendments.ts'
 import { hasNoHeading, headingOf, isTitleQuoted, lateAside } from './headings.ts'
 import { hasManyDeclarations, usualManner } from './terms.ts'
 import type { ShortWording } from './texts.ts'
@@ -102,7 +103,7 @@ function textBlocks(item: MinutesItem, wording: ShortWording): Block[] {
   const isInChoice = votes.some((vote) => isPutIn(vote, item) && vote.poll.decision?.wordings)
   const words = followsFromAmendments(item, wording) || isNumbered(moved) ? item.text : moved
   if (isPrintedAtVote(words, item, votes) && !isInChoice) return []
-  return item.kind === 'motion' ? written(t('asMoved'), moved) : typed(moved)
+  return item.kind === 'motion' ? written(t('asMoved'), withNumbersCited(item, moved, wording)) : typed(moved)
 }
 
 const isMovedAfterNotes = (item: MinutesItem): boolean => item.notes !== '' && !isAmendment(item)
@@ -218,7 +219,8 @@ export function itemBlocks(
         return reportBlocks(item, wording)
       case 'lastText': {
         const isNews = (item.moved ?? item.text) !== item.text && !isPrintedAtVote(item.text, item, votes)
-        return written(t('asAmended'), isNews && !isAmendment(item) ? item.text : '')
+        const words = isNews && !isAmendment(item) ? withNumbersCited(item, item.text, wording) : ''
+        return [...written(t('asAmended'), words), ...oldAndNewBlocks(item, t)]
       }
       case 'fate':
         return [

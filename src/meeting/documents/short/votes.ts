@@ -16,6 +16,8 @@ import { announcementMarks } from '../minutes/announced.ts'
 import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { listedNominees } from '../minutes/nominees.ts'
+import { nameByPlaces } from '../minutes/changes.ts'
+import { withNumbersCited } from './amendments.ts'
 import { questionOnAmended } from '../minutes/titles.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
@@ -86,11 +88,16 @@ function usualApprovalIn(words: string, { title }: AttachedMinutes): { day: stri
   return null
 }
 
-/** The question, unless it only names its item. The desk puts an amendment by one word and its quoted title. */
+/** The question, unless it only names its item. The desk puts an amendment by one word and its quoted name. */
 function questionOf(vote: Vote): string {
   const { item, poll } = vote
   const [, quoted = ''] = /^\p{L}+ [“„«”]\s?(.+?)\s?[”“»]?$/u.exec(poll.question) ?? []
-  const isUsual = item && isShortFor(isAmendment(item) && quoted ? quoted : poll.question, item.title)
+  const names = item
+    ? [item.title, ...languages.flatMap((language) => nameByPlaces(item, language) ?? [])]
+    : []
+  const isUsual = names.some((name) =>
+    isShortFor(item && isAmendment(item) && quoted ? quoted : poll.question, name),
+  )
   return isUsual && poll.item !== null ? '' : ownQuestion(vote)
 }
 
@@ -112,7 +119,8 @@ function wordsOf(vote: Vote, words: string, wording: ShortWording): string {
   }
   const isListOfTitles =
     carriedItems.length > 1 && carriedItems.every((one) => proposedText(one) === undefined)
-  return isListOfTitles ? words.replaceAll('\n', wording.t.sign(';')) : words
+  if (isListOfTitles) return words.replaceAll('\n', wording.t.sign(';'))
+  return item ? withNumbersCited(item, words, wording) : words
 }
 
 function figuresOf(vote: Vote, figures: string, wording: ShortWording, printing: VotePrinting): string {

@@ -16,7 +16,7 @@ import { withUsualMajority, wordingOf } from '../../voting/asked.ts'
 /** A draft is checked only when it is put. One that would be refused then is not asked before either. */
 export const questionsOn = ({ items, rules }: Printed): Question[] =>
   items.flatMap((one) => {
-    const { item, label, text, background } = one
+    const { item, label, text, background, presentWording } = one
     const terms = readTerms({ ...withUsualMajority(one, rules), minutes: 1 })
     return isRejection(terms)
       ? []
@@ -26,6 +26,7 @@ export const questionsOn = ({ items, rules }: Printed): Question[] =>
             label,
             text,
             ...(background && { background }),
+            ...(presentWording && { presentWording }),
             terms,
             candidates: [],
             isClosed: null,

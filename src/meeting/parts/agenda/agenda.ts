@@ -11,7 +11,8 @@ import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
 import { settleOvertaken, withOvertakenRestored } from './overtaken.ts'
-import { amendmentAfter, amendmentOf } from './amendment.ts'
+import { amendmentAfter, amendmentOf, plainName } from './amendment.ts'
+import { withNumbers } from './numbering.ts'
 import { followUp } from './follow-up.ts'
 import { withTieEnded } from './tie-withdrawal.ts'
 import { changeCandidates } from './candidates.ts'
@@ -81,7 +82,7 @@ export function become(
   wording?: v.InferOutput<typeof ItemsFields>['wording'],
 ): Change | Rejection {
   if (isRejection(after)) return after
-  const changed = difference(before, withResults(after))
+  const changed = difference(before, withNumbers(withResults(after)))
   const { known, items, fields, order } = changed
   const write = { known, items, fields, order, ...(wording && { wording }) }
   if (items.length === 0 && !changed.isMoved) return changeIn('agenda', lines, wording && write)
@@ -111,9 +112,11 @@ function patchItem(
       ? noTitle
       : become(before, addItem(before, patch, null, isFixed, nextItemId(assembly)))
   const asked = itemAsked(before, poll, id)
-  const after = changeItem(before, id, patch, { asked, isFixed, keepsRivals })
+  const known = itemOf(before, id)
+  const declined = known?.proposed && patch.state === 'withdrawn' && { isDeclined: true }
+  const after = changeItem(before, id, { ...patch, ...declined }, { asked, isFixed, keepsRivals })
   if (isRejection(after)) return after
-  const [known, item] = [itemOf(before, id), itemOf(after, id)]
+  const item = itemOf(after, id)
   if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
   const lines: SystemLine[] = []
   // Planning before the opening is not recorded.
@@ -176,7 +179,13 @@ function go({ assembly, state, poll }: InAssembly, by: Attendee, id: number | nu
   const gone = become(before, after, [
     ...(isClosed ? [systemLine('itemClosed', { item: now.label })] : []),
     ...(next
-      ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)]
+      ? [
+          systemLine('itemBegun', {
+            item: next.label,
+            title: plainName(next, itemOf(after, next.parent)?.title),
+          }),
+          ...standingLine(next),
+        ]
       : []),
   ])
   const left = leaveDebate(assembly.parts.floor, by, next !== undefined)
@@ -296,7 +305,13 @@ function itemsConcerned(agenda: Agenda, { item, items = [] }: Count): Item[] {
 
 /** A vote changes no text, and a motion's amendments together can have megabytes. */
 function resultNews(item: Item): ItemNews {
-  const { text: _text, original: _original, background: _background, ...news } = itemData(item)
+  const {
+    text: _text,
+    original: _original,
+    background: _background,
+    presentWording: _present,
+    ...news
+  } = itemData(item)
   return news
 }
 

@@ -1,5 +1,15 @@
-import { edit, hold, item, motion, open, put, testMeetings } from '../../../../test/support/meeting-rows.ts'
+import {
+  edit,
+  goTo,
+  hold,
+  item,
+  motion,
+  open,
+  put,
+  testMeetings,
+} from '../../../../test/support/meeting-rows.ts'
 import { programme } from '../../../../test/support/programme.ts'
+import { like } from '../../../../test/support/rows.ts'
 
 const amend = (text, more?) => ({ type: 'amend', item: 1, text, ...more })
 const titled = (title) => item(2, { title })
@@ -71,4 +81,41 @@ testMeetings(
       parent ? `${id}: ${label}` : [],
     ),
   }),
+)
+
+const placed = (...numbers: string[]) => item(2, { places: numbers.map((to) => like({ to })) })
+
+testMeetings(
+  'only one short replacement is shown by its quoting title',
+  [motion('Programme', { text: long }), open],
+  [
+    [inParagraph(2), item(2, { title: 'Programme: 1002 → 7', places: null })],
+    [amend(long.replace('1002', '7').replace('1004', '8')), placed('2', '4')],
+    [amend(long.replace(' 1003', '')), placed('3')],
+    [amend(`${long}\nWe sing.`), placed('5')],
+    [amend(long.replace('year. Branch 2', 'year.\nBranch 2')), placed('1', '2')],
+    [amend(`${long}\nWe sing.`, { title: 'Songs' }), item(2, { places: null })],
+    [amend(`${long}\nWe sing.`), edit(2, { title: 'Songs' }), item(2, { places: null })],
+    [
+      amend(long.replace('1002', '7').replace('1004', '8'), { mover: 'Jo' }),
+      goTo(2),
+      { lines: like({ itemBegun: { item: '1.1', title: 'Programme: ¶ 2, ¶ 4 · Jo' } }) },
+    ],
+  ],
+)
+
+testMeetings(
+  'the desk learns that a mover has no vote, and a declined proposal is told from a withdrawn one',
+  [motion('Fee'), open, amend('We pay.', { as: 2 })],
+  [
+    [item(2, { isMoverVoteless: undefined })],
+    [
+      { type: 'roll', user: 3, entitled: false, reason: 'Left' },
+      amend('No.', { as: 3 }),
+      item(3, { isMoverVoteless: true }),
+    ],
+    [edit(2, { state: 'withdrawn' }), item(2, { isDeclined: true })],
+    [edit(2, { state: 'withdrawn' }), edit(2, { state: 'planned' }), item(2, { isDeclined: false })],
+    [{ type: 'unpropose', item: 2, as: 2 }, item(2, { isDeclined: undefined })],
+  ],
 )

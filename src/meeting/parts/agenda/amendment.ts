@@ -13,11 +13,10 @@ import {
 import type { Agenda, Amending, Item } from './types.ts'
 import { refuse } from '../../model/rejections.ts'
 import { wordsOf } from './standing/edits.ts'
-import { positionOf } from './standing/clashes.ts'
-import { isNumbered } from './standing/passages.ts'
+import { type NumberedAmendment, placeSign, placesOf } from './standing/passages.ts'
 import { amendedMotion } from './tree.ts'
-import { isMadeFrom } from './standing/titles.ts'
-import { changeOf, quoted } from './standing/change.ts'
+import { isMadeFrom, maxTitle } from './standing/titles.ts'
+import { changeOf, namingPlaces, quoted } from './standing/change.ts'
 
 const isOutdated = refuse('motionChanged')
 const changesNothing = refuse('amendsNothing')
@@ -63,14 +62,37 @@ export function usualTitle(motion: Item, original: string, text: string): string
   return foldText(isTitleEdited ? change : `${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
 }
 
-/** A long motion's amendments stand in the order of its text, which also puts competing ones together. */
+/** An item's name in no language, as in "Programme: ¶ 10, ¶ 12 · Dan Eng". */
+export function plainName(
+  item: NumberedAmendment & Pick<Item, 'kind' | 'title' | 'mover'>,
+  motionTitle = '',
+): string {
+  const places = namingPlaces(item)
+  if (!places) return item.title
+  const subject = [quoted(wordsOf(motionTitle), maxNamed), places.map(placeSign).join(', ')]
+    .filter(Boolean)
+    .join(': ')
+  return quoted([[subject, item.mover].filter(Boolean).join(' · ')], maxTitle)
+}
+
+/** Sorts by the first paragraph that an amendment changes: 8, after 8, 8a, 9. It is empty in a short motion. */
+function positionOf(amendment: NumberedAmendment): string {
+  const [place] = placesOf(amendment)
+  if (!place) return ''
+  const isAddition = place.kind === 'after' || place.kind === 'first'
+  const number = (isAddition ? place.to : place.from).replace(/^\d+/, (digits) => digits.padStart(5, '0'))
+  return isAddition ? `${number}+` : number
+}
+
+/** A long motion's amendments stand in the order of its text, which also puts those to one paragraph together. */
 export function amendmentAfter(
   agenda: Agenda,
-  moved: Pick<Item, 'parent' | 'text' | 'original'>,
+  { parent, text, original = '' }: Pick<Item, 'parent' | 'text' | 'original'>,
 ): number | null {
-  if (!isNumbered(moved.original ?? '')) return null
-  const position = positionOf(moved)
+  const motion = itemOf(agenda, parent)
+  const position = positionOf({ text, original, numbers: motion?.numbers })
+  if (position === '') return null
   const isLater = (one: Item): boolean =>
-    amendedMotion(one) === moved.parent && !one.voted && positionOf(one) > position
+    amendedMotion(one) === parent && !one.voted && positionOf(one) > position
   return agenda.find(isLater)?.id ?? null
 }

@@ -36,6 +36,7 @@ function without(item: Item, poll: number): Item {
 const asMoved = (agenda: Agenda, motion: Item, amended: boolean): Item => ({
   ...motion,
   text: motion.original ?? motion.text,
+  ...(motion.originalNumbers && { numbers: motion.originalNumbers }),
   amended,
   unconfirmed: carriedAmendments(agenda, motion).map(({ id }) => id),
 })

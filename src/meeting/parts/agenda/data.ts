@@ -3,8 +3,8 @@
 import type { MemberId } from '../../model/member.ts'
 import type { Declaration, Purpose } from '../../voting/data.ts'
 import type { ElectedOffice } from '../office/data.ts'
-import type { Edit } from './standing/amended.ts'
-import type { Relation, WholeFate } from './standing/data.ts'
+import type { Edit } from './standing/edits.ts'
+import type { Place, Relation, WholeFate } from './standing/data.ts'
 
 /** An amendment belongs to a motion, and is put before it. */
 export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'
@@ -107,13 +107,21 @@ export type ItemData = {
   text: string
   /** The reasons for a motion. They are never resolved or amended. Absent until some are given. */
   background?: string
+  /** The words that a motion would replace, as in the club rules. They are never resolved or amended. Absent until some are given. */
+  presentWording?: string
   /**
    * The text that `text` is a change of. An amendment that was moved by editing has its motion's text here, and a motion
    * that was amended has its text as moved.
    */
   original?: string
-  /** Set on a withdrawn amendment that the chair has let fall, since the words that it changes had changed. */
+  /** The numbers of the paragraphs of a long motion's `text`, or of its amendment's `original`, such as "1-4 6-8 8a 9". */
+  numbers?: string
+  /** An amendment that is shown by its paragraphs and its mover has those paragraphs here, and one that keeps its title null. */
+  places?: readonly Place[] | null
+  /** Set on a withdrawn amendment that the chair has let fall, since its paragraph had changed. */
   hasFallen?: boolean
+  /** Set on a withdrawn proposal that an officer has declined. */
+  isDeclined?: boolean
   /** What a committee or the board advises, who does, and why. It decides nothing. Each is absent until it is given. */
   recommends?: Recommends
   recommendedBy?: string
@@ -173,6 +181,9 @@ export type DeskData = {
   draft: Readonly<Record<string, unknown>> | null
 }
 
+/** Whether the member whose proposal waits for an answer has no vote. */
+export type MoverNews = { isMoverVoteless?: boolean }
+
 /** An item on the server. `by` is the member who proposed the item. `counts` are its questions, oldest first, and `decidedBy` the poll that stands. */
 export type Item = ItemData &
   DeskData & {
@@ -180,7 +191,9 @@ export type Item = ItemData &
     counts?: readonly Count[]
     decidedBy?: number
     /** An amendment before the chair worded it against a changed text. */
-    asMoved?: { title: string; text: string; original: string }
+    asMoved?: { title: string; text: string; original: string; numbers?: string }
+    /** The `numbers` of an amended motion's `original`. */
+    originalNumbers?: string
   }
 
 /** What an ended question says about its item. `winner` and `elected` are indexes of `answers`. */
@@ -209,7 +222,8 @@ export type Count = {
 }
 
 /** An item update: all visible fields at first, then only the changed ones. */
-export type ItemNews = { id: number } & Partial<ItemData & DeskData> & {
+export type ItemNews = { id: number } & Partial<ItemData & DeskData> &
+  MoverNews & {
     /** It comes with a `draft` whose majority only a title suggests: the one that somebody has chosen, or null. */
     storedMajority?: unknown
     /** It stands for an amendment's `original`, which is one of the event's `bases`, and for its `text`. */

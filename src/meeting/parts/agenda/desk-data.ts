@@ -2,13 +2,15 @@
 
 import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
-import type { DeskData, ItemNews } from './data.ts'
+import type { DeskData, ItemNews, MoverNews } from './data.ts'
 import { draftFor, storedMajority, type TermsSetting } from '../../voting/item-terms.ts'
+import { isEntitled } from '../../voting/roll.ts'
 import { deskData } from './items.ts'
 import { ancestorsOf } from './tree.ts'
 import type { Agenda, Changed, Item } from './types.ts'
 
 type Prepared = Pick<Assembly, 'rules' | 'parts'>
+type WithRoll = Prepared & Pick<Assembly, 'roll'>
 
 export const termsSettingOf = ({ rules, parts }: Prepared): TermsSetting => ({
   majorities: rules.majorities,
@@ -25,18 +27,26 @@ function deskDraft(assembly: Prepared, item: Item): Pick<DeskData & ItemNews, 'd
   return { draft: terms, ...(isGuessed && { storedMajority: stored }) }
 }
 
-export const deskItems = (assembly: Prepared): DeskData[] =>
-  assembly.parts.agenda.map((item) => ({ ...deskData(item), ...deskDraft(assembly, item) }))
+const moverNews = ({ roll }: WithRoll, { proposed, by }: Item): MoverNews | undefined =>
+  proposed && by !== null && roll && !isEntitled(roll, by) ? { isMoverVoteless: true } : undefined
+
+export const deskItems = (assembly: WithRoll): DeskData[] =>
+  assembly.parts.agenda.map((item) => ({
+    ...deskData(item),
+    ...deskDraft(assembly, item),
+    ...moverNews(assembly, item),
+  }))
 
 const changesTerms = (news: ItemNews): boolean =>
   ['draft', 'title', 'kind', 'parent'].some((field) => field in news)
 
 /** The changed notes and drafts, and the drafts of the sub-items that a change can reach. */
-export function deskNews(assembly: Prepared, { shown, forDesk }: Changed): ItemNews[] {
+export function deskNews(assembly: WithRoll, { shown, forDesk }: Changed): ItemNews[] {
   const { agenda } = assembly.parts
   const sources = new Set([...shown, ...forDesk].filter(changesTerms).map(({ id }) => id))
   return agenda.flatMap((item) => {
-    const own = forDesk.find(({ id }) => id === item.id)
+    const changed = forDesk.find(({ id }) => id === item.id)
+    const own = changed && { ...changed, ...moverNews(assembly, item) }
     const isMoved = shown.some((news) => news.id === item.id && 'parent' in news)
     const inherits =
       item.parent !== null && [item, ...ancestorsOf(agenda, item)].some(({ id }) => sources.has(id))

@@ -45,6 +45,12 @@ const itemFields = {
     column: 'background',
     is: ['paragraphs', 'limited', 'frozen', 'copied', 'carriedOver', 'sealed'],
   },
+  presentWording: {
+    column: 'present_wording',
+    is: ['paragraphs', 'limited', 'frozen', 'copied', 'carriedOver', 'sealed'],
+  },
+  numbers: { column: 'numbers', is: ['sealed'] },
+  originalNumbers: { column: 'original_numbers', is: ['internal', 'sealed'] },
   original: { column: 'original_text', is: ['limited', 'sealed'] },
   recommends: { column: 'recommends', is: ['frozen', 'carriedOver', 'sealed'] },
   recommendedBy: {
@@ -57,6 +63,7 @@ const itemFields = {
   },
   asMoved: { column: 'as_moved', is: ['internal', 'sealed'] },
   hasFallen: { column: 'has_fallen', is: ['sealed'] },
+  isDeclined: { column: 'is_declined', is: [] },
   mover: { column: 'mover', is: ['line', 'limited', 'frozen', 'copied', 'carriedOver', 'name', 'sealed'] },
   seconder: { column: 'seconder', is: ['line', 'limited', 'frozen', 'name', 'sealed'] },
   by: { column: 'proposed_by', is: ['internal'] },
@@ -71,6 +78,7 @@ const itemFields = {
   origin: { column: 'origin', is: ['sealed'] },
   vote: { column: 'vote_id', is: [] },
   approves: { column: 'approves', is: [] },
+  places: { column: null, is: [] },
   seats: { column: null, is: [] },
   voted: { column: null, is: [] },
   outcome: { column: null, is: [] },

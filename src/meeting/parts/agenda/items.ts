@@ -17,12 +17,14 @@ import {
   maxLevels,
   subItemsOf,
 } from './tree.ts'
-import { editsByLine } from './standing/passages.ts'
+import { namingPlaces } from './standing/change.ts'
+import { editsByLine } from './standing/packed.ts'
+import { numbersAfterEdit, withNumbersCleared } from './numbering.ts'
 import { allClausesOf, counterMotionsOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Omit<ItemPatch, 'item' | 'base' | 'keepsRivals'> &
-  Pick<Item, 'original' | 'asMoved' | 'hasFallen'>
+  Pick<Item, 'original' | 'numbers' | 'asMoved' | 'hasFallen' | 'isDeclined'>
 
 export const maxItems = 400
 /** Maximum total length of item texts, in characters. They are sent on joining. An amendment counts by its changed words. */
@@ -61,9 +63,17 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 /** Whether the item is really on the agenda: neither merely proposed nor withdrawn. */
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
+const placesByItem = new WeakMap<Item, Pick<ItemData, 'places'>>()
+
+/** Every join asks this of each item. */
+function placesIn(item: Item): Pick<ItemData, 'places'> {
+  if (!isAmendment(item) || item.original === undefined) return {}
+  return placesByItem.getOrInsertComputed(item, () => ({ places: namingPlaces(item) }))
+}
+
 export function itemData(item: Item): ItemData {
   const { draft } = item
-  const open = pickFields(item, publicFields)
+  const open = { ...pickFields(item, publicFields), ...placesIn(item) }
   const titled = item.kind === 'election' ? seatsIn(item.title) : 1
   const { seats } = (draft?.['election'] ?? (titled > 1 ? { seats: titled } : {})) as { seats?: unknown }
   const shown = typeof seats === 'number' ? { ...open, seats } : open
@@ -276,6 +286,8 @@ export function changeItem(
     ...known,
     ...patch,
     ...(known.amended && text !== undefined && { original: known.original ?? known.text }),
+    ...(isFixed && text !== undefined && numbersAfterEdit(agenda, known, text)),
+    ...(known.isDeclined && state !== undefined && state !== 'withdrawn' && { isDeclined: false }),
     ...(known.hasFallen && state !== undefined && { hasFallen: patch.hasFallen ?? false }),
     // Setting a proposal's state takes it up.
     proposed: known.proposed && state === undefined,
@@ -289,7 +301,11 @@ export function changeItem(
   const followers = followersOf(agenda, known, item.state).filter((one) => !kept.includes(one))
   if (followers.some((one) => one.id === asked)) return underVote
   const followed = agenda.map((one) => (followers.includes(one) ? { ...one, state: item.state } : one))
-  return checked(followed, item, before === undefined ? next : before, isFixed)
+  const after = checked(followed, item, before === undefined ? next : before, isFixed)
+  const isCountedAnew = isAmendment(item)
+    ? item.parent !== known.parent
+    : !isFixed && item.text !== known.text
+  return isCountedAnew && !isRejection(after) ? withNumbersCleared(after, id) : after
 }
 
 const isDropped = (state: ItemState): boolean => state === 'withdrawn' || state === 'postponed'

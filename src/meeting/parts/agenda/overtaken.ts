@@ -1,29 +1,14 @@
-// What the chair does with an amendment whose words have changed since it was moved.
+// What the chair does with an amendment whose paragraph has changed since it was moved.
 
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
 import { changeItem, isOn, itemOf, noItem, type Patch } from './items.ts'
-import { isOvertaken, leastAgainstPresent, presentText, withMoversSentences } from './standing/clashes.ts'
-import { sentencesIn } from './standing/sentences.ts'
+import { goesBeyond, isOvertaken } from './standing/amended.ts'
+import { presentText } from './standing/work-in.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
-
-const statementsIn = (text: string): string[] => sentencesIn(text.replaceAll(/[!?]/g, '.'))
-
-/**
- * Whether a text other than the mover's strikes or changes a sentence that the amendment leaves alone, or brings more
- * sentences than it does. Unlike in a clash, an end that is in doubt counts as one, so that less can be changed.
- */
-function goesBeyond(amendment: Item, present: string, text: string): boolean {
-  if (text === withMoversSentences(present, amendment)) return false
-  const had = statementsIn(present)
-  const moved = statementsIn(leastAgainstPresent(present, amendment))
-  const worded = statementsIn(text)
-  const countNew = (sentences: string[]): number => sentences.filter((one) => !had.includes(one)).length
-  return countNew(worded) > countNew(moved) || had.some((one) => moved.includes(one) && !worded.includes(one))
-}
 
 function rewording(
   agenda: Agenda,
@@ -34,13 +19,14 @@ function rewording(
   if (motion.amended) return refuse('textUnconfirmed')
   const fields = amendmentOf(agenda, { ...words, item: motion.id }, asked)
   if (isRejection(fields)) return fields
-  if (goesBeyond(amendment, words.original, words.text)) return refuse('beyondAmendment')
-  const { title, text, original = '' } = amendment
+  if (goesBeyond(words.original, amendment, words.text)) return refuse('beyondAmendment')
+  const { title, text, original = '', numbers } = amendment
   const hasUsualTitle = title === usualTitle(motion, original, text)
   return {
     ...words,
     title: hasUsualTitle ? fields.title : title,
-    asMoved: amendment.asMoved ?? { title, text, original },
+    ...(numbers && { numbers: '' }),
+    asMoved: amendment.asMoved ?? { title, text, original, ...(numbers && { numbers }) },
   }
 }
 
@@ -65,7 +51,7 @@ export function settleOvertaken(
   return { agenda: after, lines: amendment.label ? [systemLine(code, { item: amendment.label })] : [] }
 }
 
-/** After an annulment or an edit, an amendment that has not been put is as it was moved, unless its words are still gone. */
+/** After an annulment or an edit, an amendment that has not been put is as it was moved, unless its paragraph still differs. */
 export function withOvertakenRestored(agenda: Agenda, motion: Item): Agenda {
   const present = presentText(agenda, motion)
   return agenda.map((item) => {
@@ -74,6 +60,7 @@ export function withOvertakenRestored(agenda: Agenda, motion: Item): Agenda {
     if (amendedMotion(item) !== motion.id || item.voted || !(asMoved || hasFallen)) return item
     const restored = {
       ...rest,
+      ...(asMoved && item.numbers && { numbers: '' }),
       ...asMoved,
       ...(hasFallen && { hasFallen: false, state: 'planned' as const }),
     }

@@ -231,15 +231,15 @@ testMeetings('an annulment takes back one result, and what followed from it', st
 ])
 
 const carry = (id) => hold(on(id, 'amendment'), 0)
-const confirm = edit(4, { text: 'We wait. We go.' })
+const confirm = edit(4, { text: 'We wait.\nWe go.' })
 
 testMeetings(
   'a motion knows which carried amendments its text lacks',
   [
     start,
-    edit(4, { text: 'We sell. We go.' }),
-    { ...amend(4), text: 'We wait. We go.' },
-    { ...amend(4), text: 'We sell. We stay.' },
+    edit(4, { text: 'We sell.\nWe go.' }),
+    { ...amend(4), text: 'We wait.\nWe go.' },
+    { ...amend(4), text: 'We sell.\nWe stay.' },
   ],
   [
     [carry(7), carry(6), item(4, { unconfirmed: [7, 6] })],

@@ -17,7 +17,7 @@ import {
   withHeadings,
   wordingOf,
 } from './standing/wording.ts'
-import { unconfirmedOf } from './standing/work-in.ts'
+import { unconfirmedOf, workIn } from './standing/work-in.ts'
 import { isStillOpen, keptOpenAs } from './still-open.ts'
 import { ancestorsOf, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
@@ -54,7 +54,10 @@ function asAmended(agenda: Agenda, motion: Item): { item: Item; amendments: Item
   const amendments = unconfirmedOf(agenda, motion)
   const [only, other] = amendments
   if (only?.original === undefined || other || !isOfText(only, motion)) return { item: motion, amendments }
-  return { item: { ...motion, text: only.text, original: motion.original ?? motion.text }, amendments: [] }
+  return {
+    item: { ...motion, text: workIn(motion, [only]).text, original: motion.original ?? motion.text },
+    amendments: [],
+  }
 }
 
 /** A title that was a motion's only wording follows the words of its first reading. */

@@ -108,7 +108,7 @@ testMeetings(
     [amend('We rap.'), accept(4), accept(5), 'amendmentOvertaken'],
     [accept(4), amend('We rap.'), accept(5), item(3, { text: 'We rap.', original: 'We sing.' })],
     [amend('We rap.'), hold(amendment, 1), accept(5), item(3, { text: 'We rap.' })],
-    [amend('We sing. We rap.'), hold(amendment, 0), accept(5), 'textUnconfirmed'],
+    [amend('We sing.\nWe rap.'), hold(amendment, 0), accept(5), 'textUnconfirmed'],
     [
       amend('We rap.'),
       hold(amendment, 0),

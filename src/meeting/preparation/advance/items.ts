@@ -32,12 +32,14 @@ export type AskedItem = Readonly<{
   title: string
   text: string
   background?: string
+  presentWording?: string
   draft: Draft
   papers: string[]
 }>
 
 type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text' | 'papers'> & {
   background: string | null
+  presentWording: string | null
   kind: string
   /** The desk also prepares plain polls, which no rules decide. */
   draft: Partial<Draft> | { kind: 'plain'; question: string } | null
@@ -114,7 +116,7 @@ async function readAgenda(sql: ISql, meeting: number): Promise<StoredAgenda> {
   const [agenda] = await sql<StoredAgenda[]>`
     select coalesce(y.rules -> 'majorities', '{}') majorities, coalesce(${invitedBoard(sql)}, '[]') board, (select language from plenum.association) "language",
       to_json(array(select json_build_object('id', id, 'parent', parent_id, 'item', id, 'label', label, 'kind', kind, 'title', title, 'text', text,
-          'background', background, 'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
+          'background', background, 'presentWording', present_wording, 'draft', draft, 'candidates', candidates, 'papers', ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)},
           'isAsked', not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed'))
         from plenum.item i where meeting_id = m.id order by position)) items
     from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
@@ -127,9 +129,10 @@ export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedI
   return withDrafts(items, { majorities, board: board.length > 0 ? board : undefined })
     .filter(({ isAsked }) => isAsked)
     .flatMap((stored) => {
-      const { item, label, title, text, background, papers } = stored
+      const { item, label, title, text, background, presentWording, papers } = stored
       const draft = draftOn(stored, textsOf(language))
-      return draft ? [{ item, label, title, text, ...(background && { background }), draft, papers }] : []
+      const beside = { ...(background && { background }), ...(presentWording && { presentWording }) }
+      return draft ? [{ item, label, title, text, ...beside, draft, papers }] : []
     })
 }
 

@@ -4,7 +4,7 @@ import { counterpartsOf } from './counterparts.ts'
 import type { WholeItem } from './differences.ts'
 import { readWholePlan } from './snapshot.ts'
 
-/** The items, each with the first background that members were sent and that it no longer has. */
+/** The items, each with the first background and present wording that members were sent and that it no longer has. */
 export async function withSentBackgrounds(
   sql: ISql,
   meeting: number,
@@ -14,13 +14,17 @@ export async function withSentBackgrounds(
     select plan -> 'items' agenda from plenum.sent_plan
     where meeting_id = ${meeting} and since = 'invitation' and not is_links_only and not is_difference order by id`
   const all = [...items, ...invitations.flatMap(({ agenda }) => agenda)]
-  if (!all.some(({ background }) => background)) return items
+  if (!all.some(({ background, presentWording }) => background || presentWording)) return items
   const present = await readWholePlan(sql, meeting)
-  const changes = invitations
-    .flatMap(({ agenda }) => [...counterpartsOf(agenda, present.items)])
-    .filter(([sent, now]) => sent.background !== now.background)
+  const pairs = invitations.flatMap(({ agenda }) => [...counterpartsOf(agenda, present.items)])
   return items.map((item) => {
-    const [sent] = changes.find(([, now]) => now.id === item.id) ?? []
-    return sent ? { ...item, backgroundSent: sent.background ?? '' } : item
+    const sentOther = (field: 'background' | 'presentWording'): WholeItem | undefined =>
+      pairs.find(([sent, now]) => now.id === item.id && sent[field] !== now[field])?.[0]
+    const [reasons, wording] = [sentOther('background'), sentOther('presentWording')]
+    return {
+      ...item,
+      ...(reasons && { backgroundSent: reasons.background ?? '' }),
+      ...(wording && { presentWordingSent: wording.presentWording ?? '' }),
+    }
   })
 }

@@ -36,6 +36,7 @@ export type WholeItem = Readonly<{
   title: string
   text: string
   background?: string
+  presentWording?: string
   draft: WholeDraft | null
   /** Set for a member's motion, which is meant to come after the invitation. */
   isMoved: boolean

@@ -1,6 +1,8 @@
 // The agenda as it would be if only the meeting had changed it since the opening: by amendments, and by its clauses.
 
 import { foldText } from '../../../hub/text.ts'
+import { editsByLine } from '../../parts/agenda/standing/packed.ts'
+import { withEdits } from '../../parts/agenda/standing/unpacked.ts'
 import { relationOf } from '../../parts/agenda/standing/relations.ts'
 import { hasSentences } from '../../parts/agenda/standing/sentences.ts'
 import { carriedAmendments, wordingOf } from '../../parts/agenda/standing/wording.ts'
@@ -21,6 +23,18 @@ const isPartOf = (texts: readonly string[], words: string, isPutAsClause: boolea
 
 const wordsAsEntered = ({ original, text, title }: Item): string => (original ?? text) || title
 
+/**
+ * Earlier releases put several amendments to one paragraph as they were moved. This is the text that those left, and is
+ * only to compare with. Null if they have changed the same words.
+ */
+function withEachAsMoved(announced: string, amendments: readonly Item[]): string | null {
+  if (amendments.some(({ original }) => original !== announced)) return null
+  const edits = amendments
+    .flatMap(({ text }) => editsByLine(announced, text))
+    .sort((one, other) => one.from - other.from)
+  return edits.every(({ from }, n) => from > (edits[n - 1]?.to ?? -1)) ? withEdits(announced, edits) : null
+}
+
 /** Null if one of its amendments is no whole text, or two have changed the same words. */
 function amendedText(agenda: Agenda, announced: string, is: Item): string | null {
   const inOrder = carriedAmendments(agenda, is).toSorted(
@@ -29,7 +43,7 @@ function amendedText(agenda: Agenda, announced: string, is: Item): string | null
   // An amendment does not excuse what was rewritten before it.
   if (inOrder.length === 0 || foldText(wordsAsEntered(is)) !== foldText(announced)) return announced
   const { text, toWord } = workIn({ title: is.title, text: announced }, inOrder)
-  return toWord.length === 0 ? text : null
+  return toWord.length === 0 ? text : withEachAsMoved(announced, inOrder)
 }
 
 function leftOf(agenda: Agenda, was: OpenedItem, is: Item): LeftItem {

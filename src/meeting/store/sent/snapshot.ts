@@ -21,7 +21,7 @@ export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePl
           'isMoved', proposed_by is not null, 'isNominated', l.until is not null and nominations_closed is not null,
           'candidates', (select coalesce(json_agg(json_build_object('user', one -> 'user', 'stands', one -> 'stands',
             'name', case when one ->> 'user' is null then one ->> 'name' else '' end)), '[]') from jsonb_array_elements(candidates) one))::jsonb
-          || jsonb_strip_nulls(jsonb_build_object('background', nullif(background, ''))) order by position)
+          || jsonb_strip_nulls(jsonb_build_object('background', nullif(background, ''), 'presentWording', nullif(present_wording, ''))) order by position)
         from plenum.item where meeting_id = m.id and not proposed and state <> 'withdrawn'), '[]') items
     from membership_meeting m join plenum.assembly y on y.meeting_id = m.id
       left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote l on l.meeting_id = m.id

@@ -11,8 +11,11 @@ import { SecretVote } from './secret-vote.tsx'
 import { ownShares } from './shares.tsx'
 import { BarredProxies, OnPaper } from './standing.tsx'
 import { adoptingAnswer } from '../../../meeting/parts/agenda/standing/adopting.ts'
-import { Alarm, ClippedText, Title } from './step.tsx'
-import { type AmendmentOnBallot, plainWording } from './wording.tsx'
+import type { OldAndNew } from '../kit/changes.tsx'
+import { ClippedText } from './clipped-text.tsx'
+import { Alarm, Title } from './step.tsx'
+import { plainWording } from './plain-wording.tsx'
+import type { AmendmentOnBallot } from './wording.tsx'
 import { sealSentences } from './tellers.tsx'
 import { answersOf, needsSentence } from './terms.ts'
 import { t } from './texts.ts'
@@ -25,20 +28,23 @@ type BallotProps = {
   /** Only the user's own vote, for a page that shows the question and the count itself. */
   compact?: boolean
   Cover?: Cover | undefined
-  /** Marks what an amendment changes. A member's page loads it only where the agenda has one. */
-  Amendment?: typeof AmendmentOnBallot | undefined
+  /** What marks changes. A member's page loads it only where the agenda has some. */
+  marks?: { AmendmentOnBallot: typeof AmendmentOnBallot; OldAndNew: typeof OldAndNew } | null
 }
 
 /** All that a voter needs. It draws papers and does a teller's duties, so it stays mounted during the whole vote. */
-export function Ballot({ state, poll, compact = false, Cover, Amendment }: BallotProps): JSX.Element {
+export function Ballot({ state, poll, compact = false, Cover, marks = null }: BallotProps): JSX.Element {
   const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
   const shares = ownShares(votesIn(state, poll), state.you?.id)
   const cancelled = (state.votes?.poll === poll.id ? state.votes.votes : [])
     .filter((one) => one.isAdvanceCancelled)
     .map(({ name }) => name)
   return (
-    <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
-      {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} Amendment={Amendment} />}
+    <section
+      class={`step vote${compact ? ' compact' : poll.purpose === 'amendment' ? ' on-amendment' : ''}`}
+      aria-label={t('yours')}
+    >
+      {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} marks={marks} />}
       {shares !== '' && <b>{shares}</b>}
       {votesIn(state, poll).some((one) => one.isInAdvance) && <p class="hint">{t('advance.stands')}</p>}
       {cancelled.length > 0 && <Alarm text={t('advance.cancelled', { names: t.list(cancelled) })} />}
@@ -49,15 +55,14 @@ export function Ballot({ state, poll, compact = false, Cover, Amendment }: Ballo
   )
 }
 
-/** The lines of an item's text for which a small phone has room beside the answers. */
-function linesFor({ answers, question, majority, wordings, items }: Poll): number {
+/** The lines of an item's text that stay, however little room the answers leave. */
+function linesFor({ answers, majority, wordings, items }: Poll): number {
   // Rival wordings and several items are not cut off, which would favour the first.
   if (wordings ?? items) return maxWords
-  if (answers.length > 3 || hasThresholds(majority)) return 1
-  return question.length > 120 ? 2 : 3
+  return answers.length > 3 || hasThresholds(majority) ? 1 : 2
 }
 
-export function Question({ state, poll, Amendment }: BallotProps): JSX.Element {
+export function Question({ state, poll, marks }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)
@@ -89,11 +94,16 @@ export function Question({ state, poll, Amendment }: BallotProps): JSX.Element {
       )}
       <Title>{poll.question}</Title>
       {adopting && <b>{t('adopts', { answer: adopting })}</b>}
-      {Amendment && words.original !== undefined ? (
-        <Amendment vote={poll} agenda={state.agenda} lines={linesFor(poll)} />
+      {marks && words.original !== undefined ? (
+        <marks.AmendmentOnBallot vote={poll} agenda={state.agenda} lines={linesFor(poll)} />
       ) : (
-        words.text !== '' && <ClippedText lines={linesFor(poll)}>{plainWording(words)}</ClippedText>
+        words.text !== '' && (
+          <ClippedText lines={linesFor(poll)} usesRoom>
+            {plainWording(words)}
+          </ClippedText>
+        )
       )}
+      {marks && poll.purpose !== 'side' && <marks.OldAndNew motion={item} isFolded />}
       {item && poll.purpose !== 'side' && <Background text={backgroundOf(state.agenda, item)} isFolded />}
     </>
   )

@@ -9,8 +9,8 @@ import { quorumNoteOf, reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
 import type { VoteHead } from '../../../meeting/long/data.ts'
 import type { Item } from '../live/assembly/items.ts'
-import { ClippedText } from './step.tsx'
-import { plainWording } from './wording.tsx'
+import { ClippedText } from './clipped-text.tsx'
+import { TypedText } from './step.tsx'
 import { decidedWords } from './words.ts'
 
 /** A longer verdict is set in smaller type. */
@@ -51,7 +51,11 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
         </p>
       )}
       <QuorumNote result={result} />
-      {text !== '' && <ClippedText lines={3}>{plainWording({ text })}</ClippedText>}
+      {text !== '' && (
+        <ClippedText lines={3}>
+          <TypedText text={text} />
+        </ClippedText>
+      )}
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}
       {reasons !== '' && <p dir="auto">{reasons}</p>}

@@ -2,10 +2,8 @@ import type { JSX } from 'preact'
 import type { ShownWords } from '../live/assembly/items.ts'
 import type { Rules } from '../live/assembly/protocol.ts'
 import { Paper } from './paper.tsx'
-import { ClippedText } from './step.tsx'
+import { ClippedText } from './clipped-text.tsx'
 import { aroundChanges, wordingOf } from './wording.tsx'
-import { isMerged } from './words.ts'
-import { maxWords } from '../../../meeting/voting/words.ts'
 import { type Asked, howTo, needsSentence } from './terms.ts'
 
 type PreviewProps = {
@@ -25,7 +23,7 @@ export function PaperPreview({ terms, rules, words, isMajorityOpen }: PreviewPro
       </p>
       {words?.text && (
         <ClippedText
-          lines={isMerged(words) ? maxWords : words.kind === 'motion' || !words.original ? 2 : 4}
+          lines={words.kind === 'motion' || !words.original ? 2 : 4}
           excerpt={aroundChanges(words)}
         >
           {wordingOf(words)}

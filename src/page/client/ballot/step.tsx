@@ -1,9 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
 import { linked } from '../kit/linked.tsx'
-import { t } from './texts.ts'
 
 /** A longer title is set in smaller type. */
 const shortTitle = 60
@@ -86,40 +84,3 @@ export const TypedText = ({ text }: { text: string }): JSX.Element => (
     <Linked text={text} />
   </Contained>
 )
-
-type ClippedProps = {
-  lines: number
-  /** What is shown in place of the text's start. */
-  excerpt?: ComponentChildren
-  children: ComponentChildren
-}
-
-/** The text that is being decided, cut to a few lines until it is asked for, so that the answers stay in sight. */
-export function ClippedText({ lines, excerpt, children }: ClippedProps): JSX.Element {
-  const text = useRef<HTMLDivElement>(null)
-  const [isWhole, showWhole] = useState(false)
-  const [isLong, setLong] = useState(false)
-  const isLine = lines === 1 && !isWhole
-  useLayoutEffect(() => {
-    const { current } = text
-    if (!current || isWhole) return
-    const observer = new ResizeObserver(() =>
-      requestAnimationFrame(() => setLong(current.scrollHeight > current.clientHeight + 2)),
-    )
-    setLong(current.scrollHeight > current.clientHeight + 2)
-    observer.observe(current)
-    return () => observer.disconnect()
-  }, [isWhole])
-  return (
-    <div class={isLine ? 'step-text one-line' : 'step-text'}>
-      <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
-        {isWhole ? children : (excerpt ?? children)}
-      </div>
-      {(isLong || excerpt !== undefined) && (
-        <Link onPress={() => showWhole(!isWhole)}>
-          {t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}
-        </Link>
-      )}
-    </div>
-  )
-}

@@ -3,12 +3,13 @@
 import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-word.ts'
 import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
 import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
-import { againstPresent, presentText, shownIn } from '../../../meeting/parts/agenda/standing/clashes.ts'
-import { isNumbered, paragraphsOf } from '../../../meeting/parts/agenda/standing/passages.ts'
+import { asAmended } from '../../../meeting/parts/agenda/standing/amended.ts'
+import { hasNumbers } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
+import { numberedText } from '../../../meeting/parts/agenda/standing/work-in.ts'
 import { carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
 import { type PutWords, textToShow } from '../../../meeting/voting/words.ts'
-import { type Item, type ShownWords, textBelow } from '../live/assembly/items.ts'
+import { type Item, type ShownWords, textBelow, withText } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { Result } from '../live/protocol.ts'
 import { t } from './texts.ts'
@@ -42,23 +43,21 @@ function wordsOf(vote: Asked, agenda: readonly Item[]): ShownWords {
   return fold(words.text) === vote.question ? { text: '' } : words
 }
 
-/** An amendment that is still open is shown in the motion as it is now, which another may have changed since. */
+/** A motion is debated with its carried amendments, also while the chair has yet to confirm the text. */
+export function asDebated(agenda: readonly Item[], item: Item): Item {
+  if (!item.amended) return item
+  const { text, numbers = '' } = numberedText(agenda, item)
+  return { ...withText(item, text), numbers, unconfirmed: [] }
+}
+
+/** An open amendment is shown in its motion as that is now. If its paragraph has changed, it is shown as it was moved. */
 export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
-  const present = shownIn(presentText(agenda, motion), item)
-  return {
-    text: againstPresent(present, item),
-    original: present,
-    ...(present !== item.original && { own: item }),
-  }
-}
-
-/** Whether an amendment would make a paragraph that neither its mover nor the meeting has seen. No part of that may be hidden. */
-export function isMerged({ text, original = '', own }: ShownWords): boolean {
-  if (!own) return false
-  const seen = new Set(paragraphsOf(`${original}\n${own.text}`))
-  return paragraphsOf(text).some((paragraph) => !seen.has(paragraph))
+  const present = numberedText(agenda, motion)
+  const text = asAmended(present.text, item)
+  if (text === null) return item
+  return hasNumbers(present) ? { ...item, present } : { text, original: present.text }
 }
 
 /** The text that voters see under a question. */
@@ -73,7 +72,10 @@ function isTextMisleading(agenda: readonly Item[], item: Item | undefined): bool
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item?.original) return false
   const isMissing = (one: Item): boolean => one !== item && one.original === item.original
-  return isNumbered(item.original) || carriedAmendments(agenda, motion).some(isMissing)
+  return (
+    hasNumbers({ text: item.original, numbers: item.numbers }) ||
+    carriedAmendments(agenda, motion).some(isMissing)
+  )
 }
 
 /** The words that a vote has decided on, unless its question has them all. */

@@ -7,6 +7,7 @@ import type { Command, Poll } from '../live/protocol.ts'
 import { refusalText } from '../live/refusals.ts'
 import { isUnderWay, type State } from '../live/state.ts'
 import { Question } from '../ballot/ballot.tsx'
+import { OldAndNew } from '../kit/changes.tsx'
 import { AmendmentOnBallot } from '../ballot/wording.tsx'
 import { type Marked, Marking, whoseOf } from '../ballot/marking.tsx'
 import { OpenVote, votesIn } from '../ballot/open-vote.tsx'
@@ -61,7 +62,7 @@ export function Visit({ poll, member, votes, ballots, onDone, ...props }: VisitP
         {isToVote && <MainButton look="quiet" label={t('leave')} onPress={done} />}
       </div>
       <section class="step vote" aria-label={ofVote('yours')}>
-        <Question Amendment={AmendmentOnBallot} state={state} poll={poll} />
+        <Question marks={{ AmendmentOnBallot, OldAndNew }} state={state} poll={poll} />
         {shares !== '' && <b>{shares}</b>}
         <OnPaper state={state} />
         {!isSecret && votes.some((vote) => vote.state === 'cast' && vote.answer === null) && (

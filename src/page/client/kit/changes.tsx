@@ -1,26 +1,27 @@
-import type { ComponentChildren, JSX } from 'preact'
+import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import english from '../../../texts/en/vote.json' with { type: 'json' }
 import './style/changes.css'
+import './style/numbered.css'
+import { changeTexts } from './change-texts.ts'
 import { Contained } from './contained.tsx'
 import type { Piece } from '../../../meeting/parts/agenda/standing/edits.ts'
-import {
-  paragraphsOf,
-  passagesOf,
-  type Place,
-  placesAsMoved,
-  placeValues,
-} from '../../../meeting/parts/agenda/standing/passages.ts'
+import type { NumberedText } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
+import { oldAndNew, type Passage, passagesOf } from '../../../meeting/parts/agenda/standing/passages.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)
 
-/** `context` is the number of characters that stay around a change in a long paragraph. `own` is the amendment as it was moved. */
+/**
+ * `numbers` are those of `before`, and `present` is the text into which the change would go. `context` is the number of
+ * characters that stay around a change in a long paragraph.
+ */
 type ChangesProps = {
   before: string
   after: string
+  numbers?: string | undefined
+  present?: NumberedText | undefined
   context?: number | undefined
-  own?: Parameters<typeof placesAsMoved>[1] | undefined
 }
 
 /** The passages that differ, with what was struck and what was added marked, word by word. */
@@ -30,27 +31,52 @@ export const Changes = (props: ChangesProps): JSX.Element => (
   </Contained>
 )
 
-/** The place that the motion book has comes first. */
-function placeText(now: Place, moved: Place): string {
-  const place = t('place', placeValues(moved))
-  return moved.from === now.from && moved.to === now.to
-    ? place
-    : `${place} ${t('place.now', placeValues(now))}`
-}
-
-function Passages({ before, after, context, own }: ChangesProps): JSX.Element {
-  const passages = useMemo(() => passagesOf(before, after, context), [before, after, context])
-  const moved = useMemo(() => (own ? placesAsMoved(passages, own) : []), [passages, own?.original, own?.text])
+function Passages({ before, after, numbers, present, context }: ChangesProps): JSX.Element {
+  const passages = useMemo(
+    () => passagesOf({ original: before, text: after, numbers }, context, present),
+    [before, after, numbers, context, present?.text, present?.numbers],
+  )
   return (
     <span class="changes" dir="auto">
-      {passages.map(({ place, pieces }, at) => (
-        <span key={at} class={place ? 'passage' : undefined}>
-          {place && <small>{placeText(place, moved[at] ?? place)} </small>}
-          {pieces.map((piece, n) => (
-            <Marked key={n} {...piece} />
-          ))}
-        </span>
+      {passages.map((passage, at) => (
+        <MarkedPassage key={at} {...passage} />
       ))}
+    </span>
+  )
+}
+
+const MarkedPassage = ({ place, follows, pieces }: Passage): JSX.Element => (
+  <span class={place ? 'passage' : undefined}>
+    {place && <small>{t('place', place)} </small>}
+    {follows && (
+      <span class="numbered" data-number={follows.number}>
+        {follows.words}{' '}
+      </span>
+    )}
+    {pieces.map((piece, n) => (
+      <Marked key={n} {...piece} />
+    ))}
+  </span>
+)
+
+type OldAndNewProps = { motion: { text: string; presentWording?: string } | undefined; isFolded?: boolean }
+
+/** How a motion differs from the words that it would replace. */
+export const OldAndNew = ({ motion, isFolded }: OldAndNewProps): JSX.Element | null =>
+  motion?.presentWording && motion.text !== '' ? (
+    <details class="old-and-new" open={!isFolded}>
+      <summary>{changeTexts('oldAndNew')}</summary>
+      <p class="step-text">
+        <MarkedWhole before={motion.presentWording} after={motion.text} />
+      </p>
+    </details>
+  ) : null
+
+export function MarkedWhole({ before, after }: { before: string; after: string }): JSX.Element {
+  const passage = useMemo(() => oldAndNew(before, after), [before, after])
+  return (
+    <span class="changes" dir="auto">
+      <MarkedPassage {...passage} />
     </span>
   )
 }
@@ -59,27 +85,14 @@ const Marked = ({ kept, struck, added }: Piece): JSX.Element => (
   <span>
     {kept}
     {struck !== '' && (
-      <del data-said={t('change.struck')} data-end={t('change.end')}>
+      <del data-said={changeTexts('change.struck')} data-end={changeTexts('change.end')}>
         {struck}
       </del>
     )}
     {added !== '' && (
-      <ins data-said={t('change.added')} data-end={t('change.end')}>
+      <ins data-said={changeTexts('change.added')} data-end={changeTexts('change.end')}>
         {added}
       </ins>
     )}
   </span>
-)
-
-type NumberedProps = { text: string; each?: (paragraph: string, index: number) => ComponentChildren }
-
-/** A long motion. Its numbers are drawn by the style, so that they are not copied with it. */
-export const Numbered = ({ text, each = (paragraph) => paragraph }: NumberedProps): JSX.Element => (
-  <>
-    {paragraphsOf(text).map((paragraph, n) => (
-      <span key={n} class="numbered" data-number={n + 1} dir="auto">
-        {each(paragraph, n)}
-      </span>
-    ))}
-  </>
 )

@@ -1,5 +1,5 @@
 // Joins what somebody has typed with what others have stored since they began.
-import { editsOf } from '../../../meeting/parts/agenda/standing/amended.ts'
+import { editsOf } from '../../../meeting/parts/agenda/standing/edits.ts'
 
 /** A text with both people's changes. Where they have written at the same place, both versions stay, each on its line. */
 export function mergeText(seen: string, typed: string, stored: string): string {

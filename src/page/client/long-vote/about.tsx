@@ -6,7 +6,11 @@ import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
-import { ClippedText, TypedText } from '../ballot/step.tsx'
+import { ClippedText } from '../ballot/clipped-text.tsx'
+import { loadPart } from '../kit/part.ts'
+import * as hooks from './hooks.ts'
+import type * as changes from './parts/changes.ts'
+import { TypedText } from '../ballot/step.tsx'
 import { turnoutSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { words as termText } from '../ballot/participation.tsx'
@@ -65,6 +69,12 @@ export function Times({ client, data }: { client: VoteClient; data: VoteData }):
   )
 }
 
+function OldAndNew(props: Parameters<typeof changes.OldAndNew>[0]): JSX.Element | null {
+  const [part, setPart] = useState<typeof changes | null>(null)
+  useEffect(() => void loadPart<typeof changes>('changes', hooks).then(setPart), [])
+  return part && <part.OldAndNew {...props} />
+}
+
 /** The text and the papers of a question, or with `item` null those of the whole vote. */
 export function Reading({
   data,
@@ -79,6 +89,7 @@ export function Reading({
   const placeOf = (its: number | null): number | null =>
     data.questions.find((one) => one.item === its)?.item ?? null
   const papers = data.papers.filter((paper) => placeOf(paper.item) === item)
+  const question = data.questions.find((one) => one.item === item)
   return (
     <>
       {text !== '' && (
@@ -86,7 +97,8 @@ export function Reading({
           <TypedText text={text} />
         </ClippedText>
       )}
-      <Background text={data.questions.find((one) => one.item === item)?.background} />
+      {question?.presentWording && <OldAndNew motion={question} />}
+      <Background text={question?.background} />
       {papers.length > 0 && (
         <ul class="papers" aria-label={t('papers')}>
           {papers.map(({ id, name, isFiledLater }) => (

@@ -8,7 +8,8 @@ import {
   type WrittenQuestion,
 } from '../../../meeting/long/data.ts'
 import { useKept } from '../kit/kept.ts'
-import { ClippedText, MainButton, TypedText } from '../ballot/step.tsx'
+import { ClippedText } from '../ballot/clipped-text.tsx'
+import { MainButton, TypedText } from '../ballot/step.tsx'
 import { Deadline } from './about.tsx'
 import { isPreview } from './answers.ts'
 import type { Change, Fate } from './client.ts'

@@ -1,16 +1,15 @@
 import type { JSX } from 'preact'
-import { indentOf, type Item } from '../live/assembly/items.ts'
+import { droppedAs, indentOf, type Item } from '../live/assembly/items.ts'
 import type { State } from '../live/state.ts'
 import { openBadge, OwnerLine } from './open-badge.tsx'
-import { competitorsOf } from '../../../meeting/parts/agenda/standing/clashes.ts'
 import { t } from './texts.ts'
 import { subItemsOf } from '../../../meeting/parts/agenda/tree.ts'
 import { relationOf, wholeOf } from '../../../meeting/parts/agenda/standing/relations.ts'
-import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../ballot/shown-title.ts'
 import { outcomeShown } from './decisions.ts'
 import { OutcomeBadge, OutcomeWords } from './outcome.tsx'
 
-export const nameOf = (item: Item): string => `${item.label} ${titleOf(item)}`.trim()
+export const nameOf = (item: Item): string => `${item.label} ${shownTitle(item)}`.trim()
 
 /** Whether members can still move amendments to an item. */
 export const takesAmendments = (
@@ -27,21 +26,13 @@ export const takesAmendments = (
 
 type LineProps = { agenda: readonly Item[]; item: Item }
 
-/** The open amendments that change the same sentence as this one. */
-export function Competitors({ agenda, item }: LineProps): JSX.Element | null {
-  const rivals = competitorsOf(agenda, item).filter(({ voted }) => !voted)
-  if (item.voted || rivals.length === 0) return null
-  const labels = t.list(rivals.map(({ label, mover }) => label || mover))
-  return <small class="hint"> {t('amend.competes', { labels })}</small>
-}
-
 /** What has become of an item, in a word, or else whether it is a clause or a rival. */
 function ItemBadge({ agenda, item }: LineProps): JSX.Element | null {
   const { state, proposed, outcome } = item
   const open = openBadge(item)
   if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') return <OutcomeBadge item={item} />
-  if (state === 'withdrawn' && item.hasFallen) return <span class="badge plain">{t('item.fallen')}</span>
+  if (state === 'withdrawn') return <span class="badge plain">{t(`item.${droppedAs(item)}`)}</span>
   if (state !== 'planned')
     return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>
   const relation = relationOf(agenda, item)

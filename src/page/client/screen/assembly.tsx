@@ -27,7 +27,9 @@ import { namesOn } from '../../../meeting/voting/marks.ts'
 import { isByHand } from '../../../meeting/voting/parts.ts'
 import { decidedWords, wordsBelow, wordsNow } from '../ballot/words.ts'
 import { hasCrossedAnswer } from '../../../meeting/voting/answer-roles.ts'
-import { titleOf } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../ballot/shown-title.ts'
+import { changeTexts } from '../kit/change-texts.ts'
+import { MarkedWhole } from '../kit/changes.tsx'
 import { shortened } from '../../../edge/text/shortened.ts'
 import { AsMoved, DecisionList } from '../proceedings/outcome.tsx'
 import { useTimeUp } from '../ballot/time-up.ts'
@@ -50,10 +52,21 @@ export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.
   )
 }
 
-const Wording = ({ item }: { item: ShownWords }): JSX.Element | null =>
+/** `fit.ts` cuts a text that is too long, and fills the note. A motion that replaces a wording is shown against that. */
+const Wording = ({ item }: { item: ShownWords & Pick<Item, 'presentWording'> }): JSX.Element | null =>
   item.text !== '' ? (
     <p class="wording" dir="auto">
-      {wordingOf(item)}
+      {item.kind === 'motion' && item.presentWording ? (
+        <>
+          <small>{changeTexts('oldAndNew')}</small>
+          <span class="clipped">
+            <MarkedWhole before={item.presentWording} after={item.text} />
+          </span>
+        </>
+      ) : (
+        <span class="clipped">{wordingOf(item)}</span>
+      )}
+      <small class="rest" />
     </p>
   ) : null
 
@@ -67,9 +80,11 @@ export function Debate({ agenda, item }: { agenda: readonly Item[]; item: Item }
   const candidates = standingFor(item)
   return (
     <section aria-labelledby="question">
-      {item.mover !== '' && <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>}
+      {item.mover !== '' && !item.places && (
+        <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>
+      )}
       {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
-      <Asked question={titleOf(item)} />
+      <Asked question={shownTitle(item)} />
       <Recommendation item={item} />
       <Wording item={wordsNow(agenda, item)} />
       <AsMoved item={item} />
@@ -87,14 +102,16 @@ function instructionFor(poll: Poll, isTimeUp: boolean): string {
   return isTimeUp ? ofVotes('time.over') : t('voteNow')
 }
 
-/** A longer motion would push out the vote's progress. Members have it whole on their pages. */
-const maxPutText = 1500
+/** With its changes marked, an amended motion would look like the amendment again. */
+function withoutAmendments(marked: ShownWords): ShownWords {
+  const { original: _, ...words } = marked
+  return words
+}
 
 export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   const item = state.agenda.find(({ id }) => id === poll.item)
   const words = wordsBelow(poll, state.agenda)
   const isTimeUp = useTimeUp(state)
-  // With its changes marked, an amended motion would look like the amendment again.
   const isAmended = item?.kind === 'motion' && item.original !== undefined && poll.purpose !== 'side'
   const isWhole = isAmended || (item?.kind === 'motion' && !poll.wordings && !poll.items)
   return (
@@ -104,7 +121,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
         {termsLine(poll)}
       </p>
       <Asked question={poll.question} />
-      <Wording item={isWhole ? { text: shortened(words.text, maxPutText) } : words} />
+      <Wording item={isWhole ? withoutAmendments(words) : words} />
       {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       {hasCrossedAnswer(poll) && <Names names={answersOf(poll)} />}
       <SoFar state={state} poll={poll} />

@@ -1,5 +1,5 @@
-import type { JSX, RefObject } from 'preact'
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { JSX } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { AssociationName, Logo } from '../kit/brand.tsx'
 import { wallNow } from '../kit/clock.ts'
 import { obstacleText } from '../kit/door-errors.ts'
@@ -16,7 +16,8 @@ import { t as ofMeeting } from '../live/texts.ts'
 import { answersOf } from '../ballot/terms.ts'
 import { spokenResult } from '../ballot/verdict.ts'
 import { goneWords } from '../live/words.ts'
-import { asDebated } from './debated.ts'
+import { asDebated } from '../ballot/words.ts'
+import { useFit } from './fit.ts'
 import { Attendance, Debate, Decided, hasMatter, Overview, Vote } from './assembly.tsx'
 import { HandsView, SpeakerFigure, SpeakerView } from './floor.tsx'
 import { awaitsOnlyHall } from './hall-only.ts'
@@ -211,25 +212,4 @@ function FullScreen({ label }: { label: string }): JSX.Element | null {
       {label}
     </button>
   )
-}
-
-/** These sizes are percentages. */
-const smallest = 40
-const shrinkBy = 2
-
-/** Shrinks an element's text until it fits, whenever `what` changes. */
-function useFit(element: RefObject<HTMLElement | null>, what: readonly unknown[]): void {
-  const fit = (): void => {
-    const { current } = element
-    if (!current) return
-    for (let scale = 100; scale >= smallest; scale -= shrinkBy) {
-      current.style.setProperty('--fit', String(scale / 100))
-      if (current.scrollHeight <= current.clientHeight && current.scrollWidth <= current.clientWidth) return
-    }
-  }
-  useLayoutEffect(fit, what)
-  useEffect(() => {
-    window.addEventListener('resize', fit)
-    return () => window.removeEventListener('resize', fit)
-  }, [])
 }

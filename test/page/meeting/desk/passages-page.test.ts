@@ -69,36 +69,99 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await picture(phone, 'passages-adopts-phone')
   })
 
-  test('a ballot has the number of the motion book, and hides nothing of a paragraph that was just amended', async (t) => {
-    const carried = `We walk.\n${text.replace('pays for 1024', 'never pays for 1024')}`
-    const { chair, phone } = await meetingWith(
+  const accepted = (item: number) => ({
+    ...{ type: 'newpoll', kind: 'motion', question: `Accept ${item}`, minutes: 5, item },
+    ...{ purpose: 'amendment', anyway: true, declared: { result: 'accepted' } },
+  })
+  const openScreen = (t, meeting) =>
+    openPage(t, served.browser, served.plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`, {
+      viewport: laptop,
+    })
+
+  test('two changes are named by their paragraphs, which keep their numbers, and everybody sees both', async (t) => {
+    const { meeting, chair, phone } = await meetingWith(
       t,
-      { ...amendment(''), title: 'Never', text: carried },
-      {
-        ...amendment(''),
-        title: 'Seldom',
-        text: text.replace('Branch 24.1 reports', 'Branch 24.1 seldom reports'),
-      },
-      {
-        type: 'newpoll',
-        kind: 'motion',
-        question: 'Never',
-        minutes: 5,
-        item: 2,
-        purpose: 'amendment',
-        anyway: true,
-        declared: { result: 'accepted' },
-      },
+      { ...amendment(''), title: 'Walk', text: `We walk.\n${text}` },
+      { ...amendment(''), mover: 'Dan Eng', text: text.replace('1010', '2500').replace('1012', '40') },
+      accepted(2),
     )
-    await goOn(chair, /Seldom/, 'Vote on the amendment', 'Start the vote')
-    await assertInSight(radio(phone, 'Yes'))
-    await picture(phone, 'passages-merged-phone')
-    const ballot = phone.locator('.vote .changes')
-    assert.match(await ballot.innerText(), /^Paragraph 24 \(now 25\)\s+The federation never pays/)
-    await assertInSight(ballot.locator('ins', { hasText: 'seldom' }))
+    const screen = await openScreen(t, meeting)
+    await goOn(chair, /Paragraphs 10 and 12 · Dan Eng/)
+    await assertInSight(phone.getByRole('heading', { name: 'Paragraphs 10 and 12 · Dan Eng' }))
+    await picture(phone, 'passages-two-debate-phone')
+    await goOn(chair, 'Vote on the amendment', 'Start the vote')
+    await assertInSight(radio(phone, 'Yes'), radio(phone, 'Abstain'))
+    for (const [where, page] of Object.entries({ phone, screen, desk: chair })) {
+      await picture(page, `passages-two-${where}`)
+      const shown = (words: string) =>
+        page.locator('.changes').getByText(words, { exact: true }).filter({ visible: true })
+      await assertInSight(...['Paragraph 10', '2500', 'Paragraph 12', '40'].map(shown))
+    }
   })
 
-  test('a member whose sentence has changed under their draft words it anew', async (t) => {
+  test('a ballot and the big screen say how much they leave out', async (t) => {
+    const { meeting, chair, phone } = await meetingWith(t, {
+      ...amendment(''),
+      text: text.replaceAll('pays', 'asks'),
+    })
+    const screen = await openScreen(t, meeting)
+    await assertInSight(screen.getByText(/^[6-9]\d more lines: read on/))
+    await picture(screen, 'passages-long-screen')
+    await goOn(chair, /Paragraphs 1, /, 'Vote on the amendment', 'Start the vote')
+    const more = [phone, screen].map((page) => page.getByText(/\d+ more changes/))
+    await assertInSight(more[0], radio(phone, 'Yes'), radio(phone, 'Abstain'))
+    await assertInSight(more[1], screen.getByText('Vote now'))
+    await picture(phone, 'passages-many-phone')
+    await picture(screen, 'passages-many-screen')
+    await press(button(phone, 'Read the whole text'))
+    assert.equal(await phone.locator('.vote ins').filter({ visible: true }).count(), 30)
+  })
+
+  test('an addition follows the one that was carried at its place, and its ballot shows that', async (t) => {
+    const adding = (words: string) => ({ ...amendment(''), text: `${text}\n${words}` })
+    const { chair, phone } = await meetingWith(t, adding('We sing.'), adding('We dance.'), accepted(2))
+    await goOn(chair, /1\.2 After paragraph 30/, 'Vote on the amendment', 'Start the vote')
+    await assertInSight(
+      phone.locator('.vote [data-number="30a"]', { hasText: 'We sing.' }).first(),
+      phone.locator('.vote ins'),
+    )
+    await picture(phone, 'passages-added-phone')
+  })
+
+  test('a member discards a draft', async (t) => {
+    const { phone } = await meetingWith(t)
+    await scrollAndPress(button(phone, 'Move an amendment'))
+    await scrollAndPress(button(phone, 'Amend paragraph 2'))
+    await phone.getByLabel('Edit the text').fill('Nothing.')
+    await scrollAndPress(button(phone, 'Discard this draft'))
+    await scrollAndPress(button(phone, 'Amend paragraph 3'))
+    assert.equal(await phone.getByLabel('Edit the text').inputValue(), paragraphOf(3, 2))
+  })
+
+  test('a short motion is whole on its ballot, with the wording that it would replace', async (t) => {
+    const rule = (days: number) =>
+      `§ 7 Notice\nThe board calls the annual meeting by letter or by e-mail, at least ${days} days before it, and sends the agenda and all motions with that call.`
+    const { meeting, chair } = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'item', kind: 'motion', title: 'Notice', text: rule(21), presentWording: rule(14) },
+      { type: 'open' },
+      { type: 'goto', item: 1 },
+    ])
+    const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
+    const screen = await openScreen(t, meeting)
+    for (const [where, page] of Object.entries({ phone, screen, desk: chair })) {
+      await assertInSight(page.locator('del', { hasText: '14' }), page.locator('ins', { hasText: '21' }))
+      await picture(page, `passages-rules-${where}`)
+    }
+    await goOn(chair, 'Put to the vote', 'Start the vote')
+    await assertInSight(radio(phone, 'Abstain'), phone.getByText('Changes to the present wording'))
+    await picture(phone, 'passages-rules-ballot')
+    assert.ok(
+      await phone.locator('.vote .clipped').evaluate((one) => one.scrollHeight <= one.clientHeight + 2),
+    )
+  })
+
+  test('a member whose paragraph has changed under their draft words it anew', async (t) => {
     const { phone, meeting } = await meetingWith(t)
     await scrollAndPress(button(phone, 'Move an amendment'))
     await scrollAndPress(button(phone, 'Amend paragraph 24'))
@@ -118,16 +181,15 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
 
   test('the chair words only the paragraph that has changed, and the amendment keeps its other changes', async (t) => {
     const both = text.replace('1024', '3500').replace('1003', '7')
-    const accepted = { purpose: 'amendment', anyway: true, declared: { result: 'accepted' } }
     const { chair, phone } = await meetingWith(
       t,
       amendment('4500'),
       { ...amendment(''), title: 'Both', text: both },
-      { type: 'newpoll', kind: 'motion', question: 'More', minutes: 5, item: 2, ...accepted },
+      accepted(2),
       { type: 'item', item: 1, text: text.replace('1024', '4500') },
     )
     await goOn(chair, /Both/)
-    const field = chair.getByLabel('Change the motion’s text')
+    const field = chair.getByLabel('Change the present words')
     assert.equal(await field.inputValue(), paragraphOf(24, 2).replace('1024', '4500'))
     await field.fill(paragraphOf(24, 2).replace('1024', '3500'))
     await goOn(chair, 'Word it like this', 'Vote on the amendment', 'Start the vote')
@@ -147,8 +209,7 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
       amendment('3500'),
       amendment('1'),
     )
-    const hall = `/meeting/${meeting.id}/${meeting.key(0)}/hall`
-    const screen = await openPage(t, served.browser, served.plenum, hall, { viewport: laptop })
+    const screen = await openScreen(t, meeting)
     async function assertPassage(name: string, struck: string, added: string): Promise<void> {
       for (const [where, page] of Object.entries({ phone, screen, desk: chair })) {
         await picture(page, `passages-${name}-${where}`)
@@ -161,7 +222,7 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await screen.getByText('1001 maps').waitFor()
     await picture(screen, 'passages-motion-screen')
     await goOn(chair, /1024 → 4500/)
-    await assertInSight(chair.getByText('Competes with 1.2 and 1.3'))
+    await assertInSight(chair.getByText('Same paragraph as 1.2 and 1.3'))
     await goOn(chair, 'Vote on the amendment')
     await lookAt(chair, 'passages-review')
     await goOn(chair, 'Start the vote')
@@ -171,13 +232,15 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await goOn(chair, 'End and count')
     await confirm(chair, 'End and count')
     await goOn(chair, 'Back to the motion')
+    for (const page of [phone, screen])
+      await page.locator('.numbered', { hasText: 'pays for 4500' }).waitFor({ state: 'attached' })
     await lookAt(chair, 'passages-confirm')
     await goOn(chair, /^Confirm/, /1024 → 3500/)
     await assertInSight(chair.getByText('1.1 was carried.'))
     await assertPassage('overtaken', '1024', '3500')
     await assertInSight(button(chair, 'Change the text first', { disabled: true }), button(chair, 'It falls'))
     await lookAt(chair, 'passages-overtaken')
-    const field = chair.getByLabel('Change the motion’s text')
+    const field = chair.getByLabel('Change the present words')
     assert.equal(await field.inputValue(), paragraphOf(24, 2).replace('1024', '4500'))
     await field.fill(paragraphOf(24, 2).replace('1024', '3500'))
     await assertInSight(chair.locator('del', { hasText: '4500' }))
@@ -190,6 +253,7 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     await confirm(chair, 'End and count')
     await goOn(chair, /1024 → 1$/)
     await press(button(chair, 'It falls'))
+    await confirm(chair, 'It falls')
     await assertInSight(chair.locator('.desk-agenda').getByText('fallen'))
   })
 })

@@ -166,7 +166,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
 
   test('a vote comes to the front over a form, a dialog and the talk, and what was typed is kept', async (t) => {
     const { chairs, enter } = await stageAssembly(t, served, 3)
-    const long = `${text} `.repeat(12).trim()
+    const long = `${text} `.repeat(40).trim()
     await chairs({ ...fee, text: long }, { type: 'open' }, { type: 'goto', item: 1 })
     const page = await enter(1)
     const interrupt = async (asked: string): Promise<void> => {

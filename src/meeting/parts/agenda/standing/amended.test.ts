@@ -1,30 +1,136 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { asAmended } from './amended.ts'
-import { piecesOf } from './edits.ts'
+import { programme } from '../../../../../test/support/programme.ts'
+import { testRows } from '../../../../../test/support/rows.ts'
+import { asAmended, asWorded, goesBeyond, wordsAtClashes } from './amended.ts'
+import { compare } from './comparison.ts'
 
-const original = 'The fee rises to 1,200 euros from 1 January. Juniors pay half.'
+/** A bar stands for a line break. */
+const whole = (text: string): string => text.replaceAll('|', '\n')
+const barred = (text: string): string => text.replaceAll('\n', '|')
 
-test('a change is marked in whole words and amounts, and neighbouring words are one change', () => {
-  assert.deepEqual(piecesOf(original, 'The fee rises to 1,100 euros from 15 March. Juniors pay half.'), [
-    { kept: 'The fee rises to ', struck: '1,200', added: '1,100' },
-    { kept: ' euros from ', struck: '1 January', added: '15 March' },
-    { kept: '. Juniors pay half.', struck: '', added: '' },
-  ])
+function afterBoth(original: string, carried: string, second: string): string {
+  return barred(asAmended(whole(carried), { original: whole(original), text: whole(second) }) ?? 'asked')
+}
+
+const spend = (sum: string, on: string): string => `The board may spend up to ${sum} euros on ${on}.`
+const [repairs, party] = [spend('500', 'repairs'), spend('500', 'the summer party')]
+const [adults, juniors] = ['Adults pay 60 euros a year.', 'Juniors pay 30 euros a year.']
+const section = barred(programme(40, 3))
+
+testRows('an amendment whose paragraphs are unchanged is worked in as it was moved', afterBoth, [
+  [
+    `A|${repairs}|Z`,
+    `A|${party}|${repairs}|Z`,
+    `A|${spend('5,000', 'repairs')}|Z`,
+    `A|${party}|${spend('5,000', 'repairs')}|Z`,
+  ],
+  [`A|${adults}|Z`, `A|${adults}|Z|${section}`, 'A|Adults pay 65.|Z', `A|Adults pay 65.|Z|${section}`],
+  ['A|B|C|D', 'A|C|D', 'A|B|D', 'A|D'],
+  ['A|B|C|D', 'A|C|D', 'A|B|c|D', 'A|c|D'],
+  ['A|B|C', 'A|C', 'A|B|N|C', 'A|N|C'],
+  ['A|B|C', 'A|C', 'A|N|B|C', 'A|N|C'],
+  ['A|B', 'A|B|M', 'A|B|N', 'A|B|M|N'],
+  ['A|B', 'M|A|B', 'N|A|B', 'M|N|A|B'],
+  ['A|B', 'A|M|B', 'A|N|B', 'A|M|N|B'],
+  ['A|We pay 5|C', 'A|M|We pay 6|C', 'A|N|We pay 5|C', 'A|M|N|We pay 6|C'],
+  ['A|We pay 5|C', 'A|We pay 5|M|C', 'A|We pay 6|N|C', 'A|We pay 6|M|N|C'],
+  ['We pay 5|We get 7', 'We pay 6|We get 8', 'We pay 5|N|We get 7', 'We pay 6|N|We get 8'],
+  ['We pay. Bo sings.|C', 'We pay. Bo sings.|M|C', 'We pay.|Bo sings.|C', 'We pay.|Bo sings.|M|C'],
+  ['We pay. Bo sings.|C', 'We pay.|Bo sings.|C', 'We pay. Bo sings.|N|C', 'We pay.|Bo sings.|N|C'],
+  ['H|D|J|D', 'h|D|J|D', 'H|D|J|d', 'h|D|J|d'],
+  ['A|D|D|Y|Z', 'A|D|D|N|Y|Z', 'A|d|D|Y|z', 'A|d|D|N|Y|z'],
+  ['A|Pay 5 in März|C', 'A|Pay\u00a05 in Ma\u0308rz|c', 'A|Pay 6|C', 'A|Pay 6|c'],
+])
+
+testRows('the chair is asked where a paragraph has changed, or its place is in doubt', afterBoth, [
+  ['We pay 5. In May.', 'We pay 6. In May.', 'We pay 5. In June.', 'asked'],
+  ['A|B|C', 'A|b|C', 'A|b|C', 'asked'],
+  ['A|B|C', 'A|C', 'A|C', 'asked'],
+  ['A|B|C', 'A|C', 'A|B and more|C', 'asked'],
+  ['H|D|J|D', 'H|d|J|D', 'H|e|J|D', 'asked'],
+  ['H|D|J|D', 'H|d|J|D', 'H|D|J|e', 'asked'],
+  ['H|D|D', 'H|D|N|D', 'H|D|d', 'asked'],
+  ['H|D|J', 'H|D|J|D', 'H|d|J', 'asked'],
+  ['H|D|J|D', 'J|D|H|D', 'H|d|J|D', 'asked'],
+  ['A|B', 'A|M|B', 'A|M|N|B', 'asked'],
+  ['A|B|C|D', 'A|D', 'A|B|N|C|D', 'asked'],
+  ['A|B|C|D', 'A|B|N|C|D', 'A|D', 'asked'],
+])
+
+test('a change follows its paragraph when two are swapped, or the chair is asked', () => {
+  for (const [from, to] of [
+    [adults, 'Adults pay by the quarter.'],
+    [juniors, 'Juniors pay by the quarter.'],
+  ]) {
+    const [original, swapped] = [`A|${adults}|${juniors}|Z`, `A|${juniors}|${adults}|Z`]
+    assert.ok(
+      ['asked', swapped.replace(from, to)].includes(afterBoth(original, swapped, original.replace(from, to))),
+    )
+  }
 })
 
-test('texts that share little are shown one after the other', () => {
-  const [before, after] = ['a '.repeat(2000), 'b '.repeat(2000)]
-  assert.deepEqual(piecesOf(before, after), [{ kept: '', struck: before, added: after }])
+testRows('blank lines stay, but a struck paragraph leaves none behind', afterBoth, [
+  ['A|B|C', 'A|B|C', 'A||C', 'A|C'],
+  ['A||B||C', 'A||B||C', 'A||||C', 'A||C'],
+  ['A||B|C||D', 'a||B|C||D', 'A|||C||D', 'a||C||D'],
+  ['A||B|C||D', 'a||B|C||D', 'A||B||D', 'a||B||D'],
+  ['A||B', 'a||B', 'A||B||N', 'a||B||N'],
+  ['A||B', 'A||b', 'N||A||B', 'N||A||b'],
+  ['A|B', 'A|B', 'A||b', 'A||b'],
+])
+
+function toWord(original: string, present: string, text: string): string[] {
+  const amendment = { original: whole(original), text: whole(text) }
+  const fields = wordsAtClashes(whole(present), amendment)
+  return [
+    ...fields,
+    asWorded(
+      whole(present),
+      amendment,
+      fields.map(() => 'X'),
+    ),
+  ].map(barred)
+}
+
+testRows('a person gets the present paragraph to word, and the other changes stay', toWord, [
+  ['A|B|C|D', 'N|A|b|C|D', 'A|β|C|δ', ['b', 'N|A|X|C|δ']],
+  ['A|B|C|D', 'a|B|C|d', 'α|B|C|δ', ['a', 'd', 'X|B|C|X']],
+  ['A|B|We pay 5', 'A|We pay 6', 'A|β|We pay 5', ['', 'A|X|We pay 6']],
+  ['A|We pay 5|C', 'A|We pay 6|N|C', 'A|We pay 7|C', ['We pay 6', 'A|X|N|C']],
+  ['A|B', 'A|M|B', 'A|M|N|B', ['N', 'A|M|X|B']],
+  ['A|B|C|D', 'A|D', 'A|B|N|C|D', ['N', 'A|X|D']],
+  ['A|B|C|D|E', 'A|R|E', 'A|β|C|δ|E', ['R', 'A|X|E']],
+])
+
+testRows(
+  'a rewording reaches only the paragraphs of its amendment',
+  (text: string) =>
+    goesBeyond(whole('N|A|b|C|D|E'), { original: whole('A|B|C|D|E'), text: whole('A|β|C|δ|E') }, whole(text)),
+  [
+    ['N|A|X|C|Y|E', false],
+    ['N|A|C|D|E', false],
+    ['A|X|C|Y|E', true],
+    ['N|a|X|C|Y|E', true],
+    ['N|A|X|c|Y|E', true],
+    ['N|A|X|C|Y|e', true],
+    ['N|A|X|C|Y', true],
+    ['N|A|X|Z|C|Y|E', true],
+    ['N|A|C|Y|E|Z', true],
+    ['Z|N|A|C|Y|E', true],
+  ],
+)
+
+test('a text that is no edit has to be worded', () => {
+  assert.equal(asAmended('We pay.', { text: 'Make it less' }), null)
 })
 
-test('a second amendment keeps what the first has changed, unless both change the same words', () => {
-  const first = original.replace('1,200', '1,100')
-  assert.equal(asAmended(original, { original, text: first }), first)
-  assert.equal(
-    asAmended(first, { original, text: original.replace('half', 'nothing') }),
-    'The fee rises to 1,100 euros from 1 January. Juniors pay nothing.',
-  )
-  assert.equal(asAmended(first, { original, text: original.replace('1,200', '900') }), null)
-  assert.equal(asAmended(first, { text: 'Make it less' }), null)
+test('a sorted table is one change, and the same texts are compared once', () => {
+  const rows = Array.from({ length: 2000 }, (_, n) => `Row ${(n * 7919) % 2000}`)
+  const texts = (): [string, string] => [
+    ['A', ...rows, 'Z'].join('\n'),
+    ['A', ...rows.toSorted(), 'Z'].join('\n'),
+  ]
+  assert.equal(compare(...texts()).changes.length, 1)
+  assert.equal(compare(...texts()), compare(...texts()))
 })

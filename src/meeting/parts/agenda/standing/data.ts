@@ -33,3 +33,6 @@ export type VoteStanding = {
 
 /** `undecided` are the items whose vote was stopped, or of which only clauses were put. */
 export type Standings = { votes: VoteStanding[]; undecided: number[] }
+
+/** The paragraphs `from` to `to`, by their numbers. For new ones `to` is the paragraph before them, and `from` the next. */
+export type Place = Readonly<{ kind: 'one' | 'several' | 'after' | 'first'; from: string; to: string }>

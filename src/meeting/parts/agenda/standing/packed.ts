@@ -1,7 +1,27 @@
-// An agenda whose amendments are edits of texts that it has once. Pages import this file, so it must import nothing server-only.
+// An agenda whose amendments are edits of texts that it has once.
 
 import type { AgendaData, ItemNews } from '../data.ts'
-import { editsByLine, withEdits } from './passages.ts'
+import { runsOf } from './comparison.ts'
+import { type Edit, editsOf } from './edits.ts'
+import { remembered } from './remembered.ts'
+
+/** Each ends with its line break, the last one too. */
+const linesOf = (text: string): string[] => text.split('\n').map((line) => `${line}\n`)
+
+/** Like `editsOf`, for texts that end with a further line break. It compares the words of changed lines only. */
+export const editsByLine = /* @__PURE__ */ remembered((original, text): readonly Edit[] => {
+  const [before, after] = [linesOf(original), linesOf(text)]
+  const offsets = [0]
+  for (const line of before) offsets.push((offsets.at(-1) ?? 0) + line.length)
+  return runsOf(before, after).flatMap(({ from, to, start, end }) => {
+    const at = offsets[from] ?? 0
+    return editsOf(before.slice(from, to).join(''), after.slice(start, end).join('')).map((edit) => ({
+      ...edit,
+      from: at + edit.from,
+      to: at + edit.to,
+    }))
+  })
+})
 
 export function packed(data: AgendaData): AgendaData {
   const bases: string[] = []
@@ -13,9 +33,3 @@ export function packed(data: AgendaData): AgendaData {
   })
   return bases.length > 0 ? { ...data, items, bases } : data
 }
-
-export const unpacked = ({ items, bases = [] }: AgendaData): ItemNews[] =>
-  items.map(({ change, ...item }) => {
-    const original = change && bases[change.base]
-    return change && original ? { ...item, original, text: withEdits(original, change.edits) } : item
-  })

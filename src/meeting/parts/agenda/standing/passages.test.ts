@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { againstPresent, areCompeting, isOvertaken, withMoversSentences } from './clashes.ts'
-import { packed, unpacked } from './packed.ts'
-import { changedLinesIn, passagesOf, passageText } from './passages.ts'
+import { packed } from './packed.ts'
+import { unpacked } from './unpacked.ts'
+import { oldAndNew, passagesOf, passageText } from './passages.ts'
+import { onSameParagraph } from './same-paragraph.ts'
 
 const filler = ' It is reviewed by the committee at the end of each year, and reported to the branches.'
 const [first, walks, fund, last] = [
@@ -16,13 +17,13 @@ const edited = (from: string, to: string, original = motion) => ({
   original,
   text: original.replace(from, to),
 })
-const shown = ({ original, text }) => passagesOf(original, text, 20).map(passageText)
+const shown = (amendment) => passagesOf(amendment, 20).map(passageText)
 
 test('an amendment is its changed paragraphs, with their numbers', () => {
   assert.deepEqual(shown(edited('30,000', '45,000')), ['¶ 3 We spend [30,000 → 45,000]. It is reviewed by …'])
   assert.deepEqual(shown(edited(`\n${last}`, '')), [`¶ 4 [− ${last}]`])
-  assert.deepEqual(shown(edited(last, `${last}\nWe sing.`)), ['¶ 5 [+ We sing.]'])
-  assert.deepEqual(shown(edited(first, `We sing.\n${first}`)), ['¶ 1 [+ We sing.]'])
+  assert.deepEqual(shown(edited(last, `${last}\nWe sing.`)), ['¶ 4+ [+ We sing.]'])
+  assert.deepEqual(shown(edited(first, `We sing.\n${first}`)), ['¶ 0+ [+ We sing.]'])
   assert.deepEqual(
     shown({ original: motion, text: motion.replace('four', 'six').replace('take', 'refuse') }).map((one) =>
       one.slice(0, 3),
@@ -47,48 +48,40 @@ test('a packed agenda has each base once, and unpacks to the same texts', () => 
   assert.deepEqual(unpacked(JSON.parse(JSON.stringify(sent))), items)
 })
 
-test('the changed lines of a text are found, wherever they are', () => {
-  for (const [from, to, lines] of [
-    ['four', 'six', walks.replace('four', 'six')],
-    ['take', 'refuse', last.replace('take', 'refuse')],
-    [first, `We sing.\n${first}`, 'We sing.'],
-  ]) {
-    const { text } = edited(from, to)
-    const place = changedLinesIn(motion, text)
-    assert.equal(text.slice(place.from, place.to).trimEnd(), lines)
-  }
+test('a passage has its stored number, and older minutes keep a changed paragraph with the one added to it', () => {
+  const both = edited(walks, `${walks.replace('four', 'six')}\nWe sing.`)
+  const places = (amendment) => shown(amendment).map((one) => one.split(' ')[1])
+  assert.deepEqual(places({ ...both, numbers: '1 8a 9-10' }), ['8a', '8a+'])
+  assert.deepEqual(places(both), ['2'])
 })
 
-test('amendments compete if they change the same sentence, even in other words of it', () => {
-  const refuse = edited('We take gifts', 'We take no gifts')
-  assert.ok(areCompeting(refuse, edited('take gifts', 'take gifts from nobody')))
-  assert.ok(!areCompeting(refuse, edited('5nd year', '5nd month')))
-  assert.ok(!areCompeting(refuse, edited(last, `${last} We say thanks.`)))
-  assert.ok(isOvertaken(refuse.text, edited('take gifts', 'take gifts from nobody')))
-  assert.ok(!isOvertaken(refuse.text, edited('four', 'six')))
+test('an addition is shown after the paragraph that it would follow now', () => {
+  const present = { text: `${motion}\nWe dance.`, numbers: '1-4 4a' }
+  const [passage] = passagesOf({ ...edited(last, `${last}\nWe sing.`), numbers: '1-4' }, 20, present)
+  assert.deepEqual([passage.place.to, passage.follows], ['4', { number: '4a', words: 'We dance.' }])
 })
 
-test('no abbreviation or date hides that two amendments change one sentence', () => {
-  for (const middle of [
-    'nach § 4 Abs. 2',
-    'z. B. Fahrten',
-    'ab dem 1. Januar',
-    'Lager bzw. Fahrten',
-    'gem. § 4',
-  ]) {
-    const original = `Der Bund erstattet ${middle} an Stämme, die eine Schulung besuchen. Er berichtet.`
-    const [first, second] = [
-      edited('erstattet', 'erstattet nie', original),
-      edited('eine', 'keine', original),
-    ]
-    assert.ok(areCompeting(first, second) && isOvertaken(first.text, second), middle)
-    assert.ok(!areCompeting(first, edited('berichtet', 'schweigt', original)), middle)
-  }
+test('amendments to one paragraph of a numbered motion are marked, and those to a like one are not', () => {
+  const twice = `${motion}\n${walks}`
+  const items = [
+    edited('four', 'six', twice),
+    edited('3nd year', '3nd month', twice),
+    { original: twice, text: `${motion}\n${walks.replace('four', 'six')}` },
+    edited(walks, `${walks}\nWe sing.`, twice),
+    { ...edited('120', '110', 'Pay 120'), parent: 8 },
+    { ...edited('120', '100', 'Pay 120'), parent: 8 },
+  ].map((one, id) => ({ id, kind: 'amendment', parent: 9, state: 'planned', ...one }))
+  assert.deepEqual(
+    items.map((one) => onSameParagraph(items, one).map(({ id }) => id)),
+    [[1], [0], [], [], [], []],
+  )
 })
 
-test('an amendment against the present text has no words that have gone, and undoes nothing else', () => {
-  const present = motion.replace('30,000', '45,000').replace('four', 'six')
-  assert.equal(withMoversSentences(present, edited('30,000', '35,000')), present.replace('45,000', '35,000'))
-  assert.equal(withMoversSentences(present, edited('30,000', '45,000')), present)
-  assert.equal(againstPresent(present, edited('30,000', '35,000')), present)
+test('old and new has the whole text', () => {
+  assert.equal(
+    passageText(
+      oldAndNew('§ 5\nThe fee is 50.\nGuests pay.\nIt is due.', '§ 5\nThe fee is 60.\nIt is due.\nSo be it.'),
+    ),
+    '§ 5\nThe fee is [50 → 60].\n[− Guests pay.]\nIt is due.\n[+ So be it.]',
+  )
 })

@@ -1,109 +1,150 @@
 // An amendment as the passages that it changes. Pages import this file, so it must import nothing server-only.
 
-import { diffArrays } from 'diff'
-import { type Edit, editsOf } from './amended.ts'
-import { type Piece, piecesOf } from './edits.ts'
+import { type Amendment, placedIn } from './amended.ts'
+import { compare, isAddition, type Run, runsOf } from './comparison.ts'
+import type { Place } from './data.ts'
+import { markedPieces, type Piece } from './edits.ts'
+import { hasNumbers, isParagraph, type NumberedText, numbersOf, paragraphsOf } from './paragraphs.ts'
+import { remembered } from './remembered.ts'
 
-/** The paragraphs `from` to `to` of a long text. For new ones `to` is the paragraph before them, and `from` the next. */
-export type Place = Readonly<{ from: number; to: number }>
+/** `numbers` are those of the paragraphs of `original`. */
+export type NumberedAmendment = Amendment & Readonly<{ numbers?: string | undefined }>
 
-/** `place` is null in a text without numbers. */
-export type Passage = Readonly<{ place: Place | null; pieces: Piece[] }>
-
-/** Lines that were replaced. `at` is their offset, and `number` that of their first paragraph. */
-type Run = { at: number; number: number; struck: string; added: string }
-
-const leastNumbered = { paragraphs: 3, characters: 400 }
+/** `place` is null in a text without numbers. An addition `follows` a paragraph, unless a passage shows that already. */
+export type Passage = Readonly<{
+  place: Place | null
+  pieces: readonly Piece[]
+  follows?: Readonly<{ number: string; words: string }>
+}>
 
 /** So many characters stay on each side of a change. */
 const usualContext = 200
 
-const isParagraph = (line: string): boolean => line.trim() !== ''
+/** Older minutes have no numbers, and keep the passages that a comparison of lines gives. */
+const runsByLine = /* @__PURE__ */ remembered((original, text): Run[] => {
+  const [before, after] = [original.split('\n'), text.split('\n')]
+  const counted = (lines: string[], end: number): number => lines.slice(0, end).filter(isParagraph).length
+  return runsOf(before, after).flatMap((run) => {
+    const [from, to] = [counted(before, run.from), counted(before, run.to)]
+    const [start, end] = [counted(after, run.start), counted(after, run.end)]
+    if (to - from !== end - start) return { from, to, start, end }
+    return Array.from({ length: to - from }, (_, n) => ({
+      from: from + n,
+      to: from + n + 1,
+      start: start + n,
+      end: start + n + 1,
+    }))
+  })
+})
 
-export const paragraphsOf = (text: string): string[] => text.split('\n').filter(isParagraph)
+const stepsOf = ({ original = '', text, numbers }: NumberedAmendment): readonly Run[] =>
+  numbers ? compare(original, text).steps : runsByLine(original, text)
 
-/** Whether its paragraphs have numbers. They stand in the margin, and are no part of the text. */
-export const isNumbered = (text: string): boolean =>
-  text.length >= leastNumbered.characters && paragraphsOf(text).length >= leastNumbered.paragraphs
-
-/** Each ends with its line break, the last one too. */
-const linesOf = (text: string): string[] => text.split('\n').map((line) => `${line}\n`)
-
-function runsOf(before: string, after: string): Run[] {
-  const runs: Run[] = []
-  let [at, number] = [0, 1]
-  let run: Run | null = null
-  for (const { value, added, removed } of diffArrays(linesOf(before), linesOf(after))) {
-    const text = value.join('')
-    if (!added && !removed) run = null
-    else if (!run) runs.push((run = { at, number, struck: '', added: '' }))
-    if (run) run[added ? 'added' : 'struck'] += text
-    if (added) continue
-    at += text.length
-    number += value.filter(isParagraph).length
-  }
-  return runs
+function placeOf({ from, to }: Run, numbers: readonly string[]): Place {
+  const kind = to === 0 ? 'first' : from === to ? 'after' : from + 1 === to ? 'one' : 'several'
+  return { kind, from: numbers[from] ?? '', to: numbers[to - 1] ?? '0' }
 }
 
-/** Like `editsOf`, for texts that end with a further line break. It compares the words of changed lines only. */
-export const editsByLine = (before: string, after: string): Edit[] =>
-  runsOf(before, after).flatMap(({ at, struck, added }) =>
-    editsOf(struck, added).map((edit) => ({ ...edit, from: at + edit.from, to: at + edit.to })),
-  )
-
-/** Makes the text that `editsByLine` was given as `after`. */
-export function withEdits(before: string, edits: readonly Edit[]): string {
-  const edited = edits.reduceRight(
-    (text, { from, to, added }) => text.slice(0, from) + added + text.slice(to),
-    `${before}\n`,
-  )
-  return edited.slice(0, -1)
+/** Empty in a text without numbers. */
+export function placesOf(amendment: NumberedAmendment): Place[] {
+  const base = { text: amendment.original ?? '', numbers: amendment.numbers }
+  if (!hasNumbers(base)) return []
+  const numbers = numbersOf(base)
+  return stepsOf(amendment).map((step) => placeOf(step, numbers))
 }
+
+/** The numbers of the paragraphs that an amendment changes or strikes. */
+export function numbersChangedBy(amendment: NumberedAmendment): string[] {
+  const base = { text: amendment.original ?? '', numbers: amendment.numbers }
+  if (!hasNumbers(base)) return []
+  const numbers = numbersOf(base)
+  return stepsOf(amendment).flatMap(({ from, to }) => numbers.slice(from, to))
+}
+
+const headOf = (words: string, context: number): string => words.slice(0, context).replace(/\s\S*$/, '')
+const tailOf = (words: string, context: number): string => words.slice(-context).replace(/^\S*\s/, '')
 
 function shortenedAround(pieces: readonly Piece[], context: number): Piece[] {
   return pieces.map((piece, n) => {
     const { kept, struck, added } = piece
     const [followsChange, leadsToChange] = [n > 0, struck + added !== '']
     if (kept.length <= context * (1 + Number(followsChange) + Number(leadsToChange))) return piece
-    const head = followsChange ? `${kept.slice(0, context).replace(/\s\S*$/, '')} ` : ''
-    const tail = leadsToChange ? ` ${kept.slice(-context).replace(/^\S*\s/, '')}` : ''
+    const head = followsChange ? `${headOf(kept, context)} ` : ''
+    const tail = leadsToChange ? ` ${tailOf(kept, context)}` : ''
     return { ...piece, kept: `${head}…${tail}` }
   })
 }
 
-function passagesIn({ number, ...run }: Run): Passage[] {
-  const [struck, added] = [paragraphsOf(run.struck), paragraphsOf(run.added)]
-  if (struck.length === added.length)
-    return struck.map((paragraph, n) => ({
-      place: { from: number + n, to: number + n },
-      pieces: piecesOf(paragraph, added[n] ?? ''),
-    }))
-  const place = { from: number, to: number + struck.length - 1 }
-  return [{ place, pieces: piecesOf(struck.join('\n'), added.join('\n')) }]
+/** By the start of each of an amendment's changes, the paragraph of the present text that stays before it. */
+function paragraphsBefore(
+  amendment: Amendment,
+  present: NumberedText,
+  context: number,
+): Map<number, Passage['follows']> {
+  const [paragraphs, numbers] = [paragraphsOf(present.text), numbersOf(present)]
+  const placed = placedIn(present.text, amendment)
+  return new Map(
+    placed.flatMap(({ from, start }, n) => {
+      const [number, whole] = [numbers[from - 1], paragraphs[from - 1]]
+      if (!number || !whole || placed[n - 1]?.to === from) return []
+      const words = whole.length > context * 2 ? `${headOf(whole, context * 2)} …` : whole
+      return [[start, { number, words }] as const]
+    }),
+  )
 }
 
-/** The changed paragraphs, with their struck and added words. Of a long paragraph only the `context` of each change is kept. */
-export function passagesOf(before: string, after: string, context = usualContext): Passage[] {
-  const passages = isNumbered(before)
-    ? runsOf(before, after).flatMap(passagesIn)
-    : [{ place: null, pieces: piecesOf(before, after) }]
-  return passages.map(({ place, pieces }) => ({ place, pieces: shortenedAround(pieces, context) }))
+/**
+ * The changed paragraphs, with their struck and added words. Of a long paragraph only the `context` of each change is
+ * kept. `present` is the text into which the amendment would go.
+ */
+export function passagesOf(
+  amendment: NumberedAmendment,
+  context = usualContext,
+  present?: NumberedText,
+): Passage[] {
+  const { original = '', text } = amendment
+  const marked = (before: string, after: string): Piece[] =>
+    shortenedAround(markedPieces(before, after), context)
+  if (!hasNumbers({ text: original, numbers: amendment.numbers }))
+    return [{ place: null, pieces: marked(original, text) }]
+  const [before, after, places] = [paragraphsOf(original), paragraphsOf(text), placesOf(amendment)]
+  const steps = stepsOf(amendment)
+  const leads = present && steps.some(isAddition) ? paragraphsBefore(amendment, present, context) : undefined
+  return steps.map((step, n) => {
+    const follows = isAddition(step) && leads?.get(step.start)
+    return {
+      place: places[n] ?? null,
+      pieces: marked(
+        before.slice(step.from, step.to).join('\n'),
+        after.slice(step.start, step.end).join('\n'),
+      ),
+      ...(follows && { follows }),
+    }
+  })
 }
 
-/** The places by which the motion book names an amendment's `passages` in the present text. Empty if they do not pair. */
-export function placesAsMoved(
-  passages: readonly Passage[],
-  { original = '', text }: Readonly<{ original?: string | undefined; text: string }>,
-): (Place | null)[] {
-  const places = passagesOf(original, text).map(({ place }) => place)
-  return places.length === passages.length ? places : []
+/** A whole text with its changes marked, as a change of the club rules needs it. */
+export function oldAndNew(old: string, text: string): Passage {
+  const [before, after] = [paragraphsOf(old), paragraphsOf(text)]
+  const unchanged = (from: number, to?: number): Piece[][] =>
+    before.slice(from, to).map((kept) => [{ kept, struck: '', added: '' }])
+  const { steps } = compare(old, text)
+  const lines = [
+    ...steps.flatMap(({ from, to, start, end }, n) => [
+      ...unchanged(steps[n - 1]?.to ?? 0, from),
+      markedPieces(before.slice(from, to).join('\n'), after.slice(start, end).join('\n')),
+    ]),
+    ...unchanged(steps.at(-1)?.to ?? 0),
+  ]
+  const pieces = lines.flatMap((line, n) =>
+    line.map((piece, k) => (n > 0 && k === 0 ? { ...piece, kept: `\n${piece.kept}` } : piece)),
+  )
+  return { place: null, pieces }
 }
 
-/** For the texts that name a place. */
-export function placeValues({ from, to }: Place): Record<string, string | number> {
-  const kind = from === to ? 'one' : from < to ? 'several' : to === 0 ? 'first' : 'after'
-  return { kind, from, to }
-}
+/** A place in no language: "¶ 3", "¶ 3–5", or "¶ 3+" for what is added after it. */
+export const placeSign = ({ kind, from, to }: Place): string =>
+  `¶ ${kind === 'one' ? from : kind === 'several' ? `${from}–${to}` : `${to}+`}`
 
 /** A passage in no language: "¶ 3 It spends [30 → 45] a year." */
 export function passageText({ place, pieces }: Passage): string {
@@ -111,14 +152,5 @@ export function passageText({ place, pieces }: Passage): string {
     if (struck && added) return `${kept}[${struck} → ${added}]`
     return struck ? `${kept}[− ${struck}]` : added ? `${kept}[+ ${added}]` : kept
   })
-  return `${place ? `¶ ${Math.min(place.from, place.to + 1)} ` : ''}${marked.join('')}`
-}
-
-/** The offsets of the lines of `after` from the first changed one to the last. */
-export function changedLinesIn(before: string, after: string): { from: number; to: number } {
-  const runs = runsOf(before, after)
-  const last = runs.at(-1)
-  const rest = last ? before.length - last.at - last.struck.length + 1 : 0
-  const from = runs[0]?.at ?? 0
-  return { from, to: Math.max(from, after.length - rest) }
+  return `${place ? `${placeSign(place)} ` : ''}${marked.join('')}`
 }

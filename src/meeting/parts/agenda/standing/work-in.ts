@@ -1,12 +1,18 @@
 // Works carried amendments into a motion's text, for the desk, the screen and the minutes' comparison alike.
 
-import { asAmended } from './amended.ts'
+import { amendedMotion, type TreeItem } from '../tree.ts'
+import { asAmended, stepsIn } from './amended.ts'
+import type { Run } from './comparison.ts'
+import { renumbered } from './numbers.ts'
+import { hasNumbers, type NumberedText } from './paragraphs.ts'
 
 type Amendment = { text: string; original?: string }
 
+type AgendaItem = TreeItem & Amendment & { title: string; numbers?: string; unconfirmed?: readonly number[] }
+
 /**
- * Applies each amendment once, in this order. `toWord` are those that a person has to word, as they overlap or give no
- * whole text. "Pay 120 in May", amended to "Pay 110 in May" and to "Pay 120 in June", gives "Pay 110 in June".
+ * Applies each amendment once, in this order. `toWord` are those that a person has to word, as their paragraph has
+ * changed or they give no whole text.
  */
 export function workIn<Item extends Amendment>(
   motion: { title: string; text: string },
@@ -15,9 +21,9 @@ export function workIn<Item extends Amendment>(
   let text = motion.text || motion.title
   const toWord: Item[] = []
   for (const one of amendments) {
-    const merged = asAmended(text, one.original === '' ? { ...one, original: motion.title } : one)
-    if (merged === null) toWord.push(one)
-    else text = merged
+    const amended = asAmended(text, one.original === '' ? { ...one, original: motion.title } : one)
+    if (amended === null) toWord.push(one)
+    else text = amended
   }
   return { text, toWord }
 }
@@ -27,3 +33,35 @@ export const unconfirmedOf = <Item extends { id: number }>(
   items: readonly Item[],
   { unconfirmed = [] }: { unconfirmed?: readonly number[] },
 ): Item[] => unconfirmed.flatMap((id) => items.filter((one) => one.id === id))
+
+/** A motion's text with all that was carried, whether the chair has confirmed that yet or not. */
+export const presentText = (items: readonly AgendaItem[], motion: AgendaItem): string =>
+  workIn(motion, unconfirmedOf(items, motion)).text
+
+/** The different texts on which a motion's amendments were moved. */
+function textsAmended(items: readonly AgendaItem[], { id }: AgendaItem): NumberedText[] {
+  const amendments = items.filter((one) => amendedMotion(one) === id && one.numbers)
+  const texts = new Map(amendments.map(({ original = '', numbers }) => [original, numbers]))
+  return Array.from(texts, ([text, numbers]) => ({ text, numbers }))
+}
+
+/** The `presentText` with its numbers, or a text that is `edited` from it. A short motion has none. */
+export function numberedText(
+  items: readonly AgendaItem[],
+  motion: AgendaItem,
+  edited?: string,
+): NumberedText {
+  if (!hasNumbers(motion)) return { text: edited ?? presentText(items, motion) }
+  let known: NumberedText = { text: motion.text, numbers: motion.numbers }
+  function follow(text: string, steps?: Run[]): void {
+    if (text !== known.text)
+      known = { text, numbers: renumbered(known, text, textsAmended(items, motion), steps) }
+  }
+  // By the amendments' own steps, or a paragraph that is added beside a struck one would take its number.
+  for (const amendment of unconfirmedOf(items, motion)) {
+    const text = asAmended(known.text, amendment)
+    if (text !== null) follow(text, stepsIn(known.text, amendment))
+  }
+  follow(edited ?? known.text)
+  return known
+}

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { useCallback } from 'preact/hooks'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { majorityFor } from '../../../../meeting/voting/needed.ts'
@@ -59,7 +60,8 @@ const Row = memo(function Row({
   onEdit,
   onMove,
 }: RowProps): JSX.Element {
-  const { id, title, kind, state } = item
+  const { id, kind, state } = item
+  const title = item.places ? shownTitle(item) : item.title
   const standing = item.candidates.filter(({ stands }) => stands).length
   const move = (by: -1 | 1, isEnd: boolean): JSX.Element => (
     <button
@@ -85,7 +87,7 @@ const Row = memo(function Row({
         {wording && (
           <p class="hint prepare-wording" dir="auto">
             {item.kind === 'amendment' && item.original ? (
-              <Changes before={item.original} after={item.text} />
+              <Changes before={item.original} after={item.text} numbers={item.numbers} />
             ) : (
               wording
             )}

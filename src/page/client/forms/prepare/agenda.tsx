@@ -5,7 +5,7 @@ import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
-import { KeptPolls, Proposals } from './proposals.tsx'
+import { KeptPolls, Overtaken, Proposals } from './proposals.tsx'
 import { clausesOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { t } from '../rules/texts.ts'
 import { useSend } from '../../live/send.ts'
@@ -66,6 +66,7 @@ export function useAgenda(state: State): Agenda {
       <>
         <LeftDrafts state={state} />
         <Proposals state={state} />
+        <Overtaken state={state} />
         <KeptPolls state={state} />
         {withClauses.length > 0 && <p role="status">{t('agenda.clauses', { items: t.list(withClauses) })}</p>}
         {state.agenda.some(({ proposed }) => !proposed) ? (

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { BoxAhead } from '../box-ahead.tsx'
-import { Changes } from '../../kit/changes.tsx'
+import { Changes, MarkedWhole } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
@@ -124,6 +125,29 @@ function Place({ state, item, before, onChange }: PlaceProps): JSX.Element {
   )
 }
 
+/** The words that a motion would replace. Few motions have any, so the field is folded until it is filled. */
+function PresentWording({ item, onChange }: { item: Item; onChange: (more: Changed) => void }): JSX.Element {
+  const { text, presentWording = '' } = item
+  const [wasFilled] = useState(presentWording !== '')
+  return (
+    <details open={wasFilled}>
+      <summary>{t('item.replacesWording')}</summary>
+      <TextField
+        label={t('item.presentWording')}
+        value={presentWording}
+        limit={maxWords}
+        rows={3}
+        onChange={(typed) => onChange({ presentWording: typed })}
+      />
+      {presentWording !== '' && text !== '' && (
+        <p class="step-text">
+          <MarkedWhole before={presentWording} after={text} />
+        </p>
+      )}
+    </details>
+  )
+}
+
 /** Whoever looks here for a secret ballot need not leave the form to allow it. */
 function AllowSecret({ state }: { state: State }): JSX.Element | null {
   const { client } = useTools()
@@ -148,8 +172,10 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     // After a vote only the place can be changed. Words that were typed before it stay in their own draft.
     known.voted ? `place ${known.id}` : formName('item', known.id),
     { ...known, candidacies: [], isRewritten: false },
-    ({ title, text, background }) =>
-      title || text || background ? [title, text, background] : [known.title],
+    ({ title, text, background, presentWording }) =>
+      title || text || background || presentWording
+        ? [title, text, background, presentWording]
+        : [known.title],
   )
   const { candidacies = [], isRewritten = false, ...changed } = form.changed
   // As they are typed: the stored form fills in a question that is empty.
@@ -204,7 +230,8 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const place = (
     <Place {...{ state, item }} before={changed.before} onChange={(before) => change({ before })} />
   )
-  const title = known.label === '' ? known.title : t('item.named', { label: known.label, title: known.title })
+  const name = known.places ? shownTitle(known) : known.title
+  const title = known.label === '' ? name : t('item.named', { label: known.label, title: name })
   const save = { label: t('item.save'), disabled: isBusy, onPress: () => void store() }
   const subItems = takesSubItems(state.agenda, known) && (
     <div>
@@ -281,9 +308,14 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           {isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
           {original !== undefined && (
             <p class="step-text">
-              <Changes before={original} after={item.text} />
+              <Changes
+                before={original}
+                after={item.text}
+                numbers={kind === 'amendment' ? item.numbers : undefined}
+              />
             </p>
           )}
+          {kind === 'motion' && <PresentWording item={item} onChange={change} />}
           {(kind === 'motion' || item.background !== undefined) && (
             <TextField
               label={t('item.background')}

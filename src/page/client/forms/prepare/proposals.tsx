@@ -1,18 +1,24 @@
 import type { JSX } from 'preact'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
-import { Competitors } from '../../proceedings/items.tsx'
+import { isOvertaken } from '../../../../meeting/parts/agenda/standing/amended.ts'
+import { wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
+import { nameOf } from '../../proceedings/items.tsx'
+import { SameParagraph } from '../../proceedings/same-paragraph.tsx'
 import { t } from '../rules/texts.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 
 function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
   const { client } = useTools()
   const { agenda, phase } = state
-  const { id, parent, title, text, background, original, mover } = item
+  const { id, parent, text, background, original, numbers, mover } = item
+  const title = shownTitle(item)
   function answer(patch: Pick<ItemPatch, 'state'>): void {
     if (phase.type === 'in') client.give({ type: 'item', item: id, ...patch })
   }
@@ -27,9 +33,12 @@ function Proposal({ state, item }: { state: State; item: Item }): JSX.Element {
                 title: agenda.find((one) => one.id === parent)?.title ?? '',
               })}
         </p>
+        {item.isMoverVoteless && <p class="fault">{t('proposals.voteless', { mover })}</p>}
         {original === undefined && <strong dir="auto">{title}</strong>}
-        <p dir="auto">{original === undefined ? text : <Changes before={original} after={text} />}</p>
-        <Competitors agenda={agenda} item={item} />
+        <p dir="auto">
+          {original === undefined ? text : <Changes before={original} after={text} numbers={numbers} />}
+        </p>
+        <SameParagraph agenda={agenda} item={item} />
         {background && (
           <p class="hint" dir="auto">
             {background}
@@ -65,6 +74,17 @@ export function Proposals({ state }: { state: State }): JSX.Element | null {
       ))}
     </ul>
   )
+}
+
+/** Names the amendments whose paragraph an edit of their motion has changed. */
+export function Overtaken({ state: { agenda, meeting } }: { state: State }): JSX.Element | null {
+  const names = agenda.flatMap((item) => {
+    const motion = agenda.find(({ id }) => id === amendedMotion(item))
+    const isChanged = motion && item.state === 'planned' && isOvertaken(wordingOf(motion), item)
+    return isChanged ? nameOf(item) : []
+  })
+  if (meeting?.state !== 'pending' || names.length === 0) return null
+  return <p role="status">{t('overtaken', { n: names.length, names: t.list(names) })}</p>
 }
 
 const maxTitle = 200

@@ -29,6 +29,7 @@ export const describeItem = (item: Item, state: State) =>
     kind: [t('item.kind'), t(`kind.${item.kind}`)],
     text: [t('item.text'), item.text],
     background: [t('item.background'), item.background],
+    presentWording: [t('item.presentWording'), item.presentWording],
     recommends: [t('item.recommends'), t('recommends', { recommends: item.recommends ?? '' })],
     recommendedBy: [t('item.recommendedBy'), item.recommendedBy],
     recommendedFor: [t('item.recommendedFor'), item.recommendedFor],

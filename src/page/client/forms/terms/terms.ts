@@ -12,7 +12,7 @@ import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voti
 import { officeIn, officeUnder } from './office.ts'
 import { usualRoles } from '../../../../meeting/voting/answer-roles.ts'
 import { termsFor, type TermsSetting, withoutGuesses } from '../../../../meeting/voting/item-terms.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { purposeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { shortened } from '../../../../edge/text/shortened.ts'
 import { proposedMajority, proposedMethod } from '../../../../meeting/voting/usual-ballot.ts'
@@ -42,7 +42,7 @@ export const blankTerms = (): Draft => ({
 
 /** The question that an item is put with, until somebody words another. */
 export function usualQuestion(item: Item): string {
-  const title = titleOf(item)
+  const title = shownTitle(item)
   return shortened(item.kind === 'amendment' ? t('usual.amendment', { title }) : title, usualLimits.question)
 }
 

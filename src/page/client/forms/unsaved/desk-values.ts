@@ -17,8 +17,8 @@ export type DeskValueName = keyof DeskValues
 export const decisionWords = ({ question, whole, correction }: TypedDecision): string =>
   joinWords([question, whole?.text, correction])
 
-export const stepWords = ({ amending, dividing, wording }: Local): string =>
-  joinWords([amending?.text, ...(dividing ?? []), wording])
+export const stepWords = ({ amending, dividing, wording, rewording }: Local): string =>
+  joinWords([amending?.text, ...(dividing ?? []), wording, ...(rewording?.fields ?? [])])
 
 const wordsOf: { [Name in DeskValueName]: (value: DeskValues[Name]) => readonly string[] } = {
   notes: (notes) => Object.values(notes).map((one) => (typeof one === 'string' ? one : one.text)),

@@ -1,4 +1,4 @@
-import type { AgendaData, DeskData, ItemData } from '../../../../meeting/parts/agenda/data.ts'
+import type { AgendaData, DeskData, ItemData, MoverNews } from '../../../../meeting/parts/agenda/data.ts'
 import { isAmendment, levelOf, maxLevels } from '../../../../meeting/parts/agenda/tree.ts'
 import {
   allClausesOf,
@@ -6,18 +6,20 @@ import {
   rivalsOf,
   wholeOf,
 } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { unpacked } from '../../../../meeting/parts/agenda/standing/packed.ts'
+import { unpacked } from '../../../../meeting/parts/agenda/standing/unpacked.ts'
+import type { NumberedText } from '../../../../meeting/parts/agenda/standing/paragraphs.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { fold } from '../prepared.ts'
 
 /** Only chairs and secretaries get notes and prepared questions. */
-export type Item = ItemData & Partial<DeskData>
+export type Item = ItemData & Partial<DeskData> & MoverNews
 
 /** A text, and the one that it is a change of. A motion's is shown whole. */
 export type ShownWords = Pick<Item, 'text' | 'original'> &
-  Partial<Pick<Item, 'kind'>> & {
-    /** An amendment's own words, where it is shown in a motion that has changed since. */
-    own?: Pick<Item, 'text' | 'original'>
+  Partial<Pick<Item, 'kind'>> &
+  NumberedText & {
+    /** The long motion into which an open amendment would go. */
+    present?: NumberedText
   }
 
 /** Applies an update of items or their order to the agenda. */
@@ -67,8 +69,18 @@ export const textBelow = (item: Item): ShownWords =>
   item.kind === 'motion' && titleOf(item) === fold(item.text) ? { text: '' } : item
 
 /** The word for an item that is off the agenda. */
-export const droppedAs = ({ state, hasFallen }: Item): 'postponed' | 'fallen' | 'withdrawn' =>
-  state === 'postponed' ? state : hasFallen ? 'fallen' : 'withdrawn'
+export function droppedAs({
+  state,
+  hasFallen,
+  isDeclined,
+}: Item): 'postponed' | 'fallen' | 'declined' | 'withdrawn' {
+  if (state === 'postponed') return state
+  return hasFallen ? 'fallen' : isDeclined ? 'declined' : 'withdrawn'
+}
+
+/** Among members, only its mover is shown what was declined. */
+export const isListedFor = ({ isDeclined, mover }: Item, name: string | undefined): boolean =>
+  !isDeclined || mover === name
 
 /** The classes that indent an item in a list of these items. */
 export const indentOf = (items: readonly Item[], item: Item): string =>

@@ -140,7 +140,7 @@ test('a review ends when the meeting goes on', () => {
 })
 
 test('amendments come before their motion and lead back to it, with the carried ones worked in', () => {
-  const [less, later] = ['Pay 110 in May', 'Pay 120 in June']
+  const [less, longer] = ['Pay 110 in May', 'Pay 120 in May\nBo collects']
   const first = stateOf([motion({ state: 'now' }), amendment(2, less, { proposed: true }), item(3)])
   assert.deepEqual(desk(first).give, [{ type: 'goto', item: 2 }])
   const under = stateOf([motion(), amendment(2, less, { state: 'now' }), item(3)])
@@ -148,8 +148,10 @@ test('amendments come before their motion and lead back to it, with the carried 
   const voted = stateOf([motion(), amendment(2, less, { state: 'now', voted: true }), item(3)])
   assert.deepEqual([desk(voted).main.says, desk(voted).give], ['do.toMotion', [{ type: 'goto', item: 1 }]])
   const amended = motion({ state: 'now', amended: true, unconfirmed: [2, 3] })
-  const both = desk(stateOf([amended, amendment(2, less, carried), amendment(3, later, carried)]))
-  assert.deepEqual(both.give, [{ type: 'item', item: 1, ...withBase({ text: 'Pay 110 in June' }, amended) }])
+  const both = desk(stateOf([amended, amendment(2, less, carried), amendment(3, longer, carried)]))
+  assert.deepEqual(both.give, [
+    { type: 'item', item: 1, ...withBase({ text: `${less}\nBo collects` }, amended) },
+  ])
   const { phase } = desk(
     stateOf([amended, amendment(2, less, carried), amendment(3, 'Pay 90 in May', carried)]),
   )

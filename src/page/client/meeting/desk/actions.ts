@@ -1,4 +1,4 @@
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { hasLostToRival, type Item, withText } from '../../live/assembly/items.ts'
 import type { MissingPersons, SilentPeople } from '../../live/assembly/protocol.ts'
 import type { Command, Draft, Result } from '../../live/protocol.ts'
@@ -37,6 +37,7 @@ import { onlyPrepares } from '../../forms/prepare/who.ts'
 import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { compare } from '../../../../meeting/parts/agenda/standing/comparison.ts'
 import { jointTerms } from './joint.ts'
 import { counterMotionsOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -201,7 +202,7 @@ function goOn(state: State, now: Item | undefined): Action {
 const toItem = (state: State, item: Item): Action => ({
   ...(item.kind === 'amendment'
     ? { says: 'do.nextAmendment', values: { item: nameOf(item) } }
-    : { says: 'do.next', values: { item: titleOf(item) } }),
+    : { says: 'do.next', values: { item: shownTitle(item) } }),
   ...begin(state, item),
 })
 
@@ -386,12 +387,15 @@ function atOvertaken(state: State, phase: Extract<Phase, { type: 'overtaken' }>)
   const { item, motion, present, text } = phase
   const fall: Action = {
     says: 'do.fall',
+    values: { item: nameOf(item) },
+    ask: { title: 'ask.fall', more: 'ask.fallMore', yes: 'do.fall' },
     give: [{ type: 'fall', item: item.id }, ...(goOn(state, item).give ?? [])],
   }
   const links = dropping(state, item)
   // The words that were carried have to be confirmed first.
   if (motion.amended) return { main: { says: 'do.toMotion', ...begin(state, motion) }, beside: fall, links }
-  if (text.trim() === present) return { main: { says: 'wait.change' }, beside: fall, links }
+  if (compare(present, text).changes.length === 0)
+    return { main: { says: 'wait.change' }, beside: fall, links }
   const reword: Command = { type: 'reword', item: item.id, text, original: present }
   return { main: { says: 'do.reword', give: [reword] }, beside: fall, links }
 }
@@ -468,7 +472,7 @@ function atResult(state: State, result: Result): Actions {
   // A side question, or a vote without a result, leaves the item where it was.
   if (now && (!isOnNow || !result.outcome || result.annulled))
     return {
-      main: { says: 'do.backTo', values: { item: titleOf(now) }, set: { isResultClosed: true } },
+      main: { says: 'do.backTo', values: { item: shownTitle(now) }, set: { isResultClosed: true } },
       links: [...again, ...puttingAnew(state, now, result)],
     }
   const isBeforeWhole = now !== undefined && result.purpose === 'clause' && result.items !== undefined
@@ -537,7 +541,7 @@ function atPicked(state: State, item: Item): Actions {
   return {
     main: {
       says: 'do.begin',
-      values: { item: titleOf(item) },
+      values: { item: shownTitle(item) },
       ...leavingElection(state),
       ...begin(state, item),
     },

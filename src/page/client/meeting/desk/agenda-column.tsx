@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { memo } from '../../kit/memo.ts'
 import { droppedAs, indentOf, type Item } from '../../live/assembly/items.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { nameOf } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 
@@ -51,7 +51,7 @@ const Line = memo(function Line({ item, indent, isPicked, onPick }: LineProps): 
       >
         <span class="number">{item.label}</span>{' '}
         <span class="title">
-          <bdi>{titleOf(item)}</bdi> {isDone && <span class="hidden">{t('state.done')}</span>}
+          <bdi>{shownTitle(item)}</bdi> {isDone && <span class="hidden">{t('state.done')}</span>}
           {proposed && state === 'planned' && <span class="badge no">{t('state.proposed')}</span>}
           {(state === 'withdrawn' || state === 'postponed') && (
             <span class="hint">{t(`state.${droppedAs(item)}`)}</span>

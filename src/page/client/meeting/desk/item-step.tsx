@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { Background, Recommendation } from '../../ballot/background.tsx'
-import { Changes } from '../../kit/changes.tsx'
+import { Changes, OldAndNew } from '../../kit/changes.tsx'
 import { type Item, withText } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
@@ -16,7 +17,8 @@ import { nextTerms } from './chosen.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { amendedMotion, ancestorsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { wordsNow } from '../../ballot/words.ts'
-import { Competitors, SubItemList } from '../../proceedings/items.tsx'
+import { SubItemList } from '../../proceedings/items.tsx'
+import { SameParagraph } from '../../proceedings/same-paragraph.tsx'
 import { titleOf, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 import { ChangedSinceSent } from './approval.tsx'
@@ -48,7 +50,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
         : termsLine(terms, state.assembly?.rules)),
     isToPut && barred > 0 && t('item.barred', { n: barred }),
   ]
-  return <Heading over={over} title={titleOf(item)} />
+  return <Heading over={over} title={shownTitle(item)} />
 }
 
 export function ItemStep({ state, item }: ItemProps): JSX.Element {
@@ -59,8 +61,9 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
       <ItemHeading state={state} item={item} />
       <Recommendation item={item} />
       <Wording item={wordsNow(state.agenda, item)} />
-      <Competitors agenda={state.agenda} item={item} />
+      <SameParagraph agenda={state.agenda} item={item} />
       <AsMoved item={item} />
+      <OldAndNew motion={item} />
       <Background text={item.background} />
       <Papers state={state} item={item.id} />
       {item.approves !== undefined && <ChangedSinceSent item={item} />}
@@ -86,13 +89,15 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
 }
 
 function Amendment({ state, item, isAlone }: ItemProps & { isAlone: boolean }): JSX.Element {
-  const { id, mover, proposed, title } = item
+  const { id, mover, proposed } = item
+  const title = shownTitle(item)
   const drop = t(proposed ? 'item.decline' : 'do.withdraw')
   return (
     <li>
       <span dir="auto">
-        <b>{nameOf(item)}</b> {mover !== '' && <small>{t('item.mover', { name: mover })}</small>}
-        <Competitors agenda={state.agenda} item={item} />
+        <b>{nameOf(item)}</b>{' '}
+        {mover !== '' && !item.places && <small>{t('item.mover', { name: mover })}</small>}
+        <SameParagraph agenda={state.agenda} item={item} />
       </span>
       {!isAlone && (
         <GiveButton
@@ -112,10 +117,10 @@ function Amendment({ state, item, isAlone }: ItemProps & { isAlone: boolean }): 
   )
 }
 
-const Marked = ({ before, after }: { before: string; after: string }): JSX.Element | null =>
-  before === after.trim() ? null : (
+const Marked = ({ item, after }: { item: Item; after: string }): JSX.Element | null =>
+  wordingOf(item) === after.trim() ? null : (
     <p class="step-text">
-      <Changes before={before} after={after} />
+      <Changes before={wordingOf(item)} after={after} numbers={item.numbers} />
     </p>
   )
 
@@ -134,7 +139,7 @@ export function AmendingStep({ item, amending, onChange }: AmendingProps): JSX.E
         value={text}
         onWrite={(typed) => onChange({ amending: { ...amending, text: typed } })}
       />
-      <Marked before={wordingOf(item)} after={text} />
+      <Marked item={item} after={text} />
       <div class="pair">
         {(['mover', 'seconder'] as const).map((field) => (
           <Text
@@ -166,7 +171,7 @@ export function AmendedStep({ item, text, toWord, onChange }: AmendedProps): JSX
           <Wording item={amendment} />
         </Warning>
       ))}
-      <Marked before={wordingOf(item)} after={text} />
+      <Marked item={item} after={text} />
       <Text
         id="amended-text"
         label={t('amended.text')}

@@ -1,4 +1,5 @@
 import { hasLostToRival, isHeading, isLeftUndecided, type Item } from '../../live/assembly/items.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import {
   amendedMotion,
   ancestorsOf,
@@ -11,7 +12,7 @@ import {
   relationOf,
   wholeOf,
 } from '../../../../meeting/parts/agenda/standing/relations.ts'
-import { isRewritten, titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { isRewritten } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import type { Result } from '../../live/protocol.ts'
 
 // In which order an agenda is dealt with.
@@ -23,7 +24,7 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const itemWith = (agenda: Agenda, id: number | null | undefined): Item | undefined =>
   agenda.find((item) => item.id === id)
 
-export const nameOf = (item: Item): string => `${item.label} ${titleOf(item)}`.trim()
+export const nameOf = (item: Item): string => `${item.label} ${shownTitle(item)}`.trim()
 
 const isDropped = ({ state }: Item): boolean => state === 'withdrawn' || state === 'postponed'
 

@@ -6,13 +6,9 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
-import {
-  againstPresent,
-  isOvertaken,
-  presentText,
-} from '../../../../meeting/parts/agenda/standing/clashes.ts'
+import { asWorded, isOvertaken, wordsAtClashes } from '../../../../meeting/parts/agenda/standing/amended.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
-import { unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
+import { presentText, unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import type { SilenceData } from '../../../../meeting/parts/sittings/data.ts'
 import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
 
@@ -53,8 +49,10 @@ export type Local = {
   isRescued?: boolean
   amending?: Amending | null
   dividing?: Dividing | null
-  /** The text as amended, or as an amendment would leave it, if the chair has edited it. */
+  /** The text as amended, if the chair has edited it. */
   wording?: string | undefined
+  /** What the chair has made of an amendment's changed paragraphs, and the motion's `text` with that. */
+  rewording?: { present: string; fields: readonly string[]; text: string } | undefined
   /** The seats for which nominations are open again. */
   seats?: number | null
   /** The minutes from the last business to a forgotten adjournment; null if the chair's time is impossible. */
@@ -69,8 +67,8 @@ export type Phase =
   | { type: 'dividing'; item: Item; dividing: Dividing }
   /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
   | { type: 'amended'; item: Item; text: string; toWord: Item[] }
-  /** `start` is the motion's `present` text with the amendment's changes that still fit, and `text` what the chair has made of that. */
-  | { type: 'overtaken'; item: Item; motion: Item; present: string; start: string; text: string }
+  /** `text` is the motion's `present` text with the amendment's changes that still fit, and with the `fields` at the others. */
+  | { type: 'overtaken'; item: Item; motion: Item; present: string; fields: readonly string[]; text: string }
   | { type: 'review'; item: Item | undefined; review: Review }
   | { type: 'silent'; silence: Exclude<SilenceData, null>; minutes: number | null }
   | { type: 'voting'; poll: Poll }
@@ -109,13 +107,13 @@ function amendedOf({ agenda }: State, item: Item, wording: string | undefined): 
   return { type: 'amended', item, text: wording ?? text, toWord }
 }
 
-function overtakenOf({ agenda }: State, item: Item, wording: string | undefined): Phase | null {
+function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording']): Phase | null {
   const motion = itemWith(agenda, amendedMotion(item))
   if (!motion || motion.voted || item.voted) return null
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, item)) return null
-  const start = againstPresent(present, item)
-  return { type: 'overtaken', item, motion, present, start, text: wording ?? start }
+  const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, item)
+  return { type: 'overtaken', item, motion, present, fields, text: asWorded(present, item, fields) }
 }
 
 /** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */
@@ -141,6 +139,7 @@ export function phaseOf(state: State, given: Local): Phase {
     amending,
     dividing,
     wording,
+    rewording,
     seats = null,
     adjournedAfter = 0,
     ...local
@@ -163,7 +162,7 @@ export function phaseOf(state: State, given: Local): Phase {
     id > (amending?.known ?? 0) && text === amending?.text.trim()
   if (amending && !agenda.some(isAdded)) return { type: 'amending', item, amending }
   if (item.amended) return amendedOf(state, item, wording)
-  const overtaken = overtakenOf(state, item, wording)
+  const overtaken = overtakenOf(state, item, rewording)
   if (overtaken) return overtaken
   if (dividing && !isDivisionStored(agenda, item, dividing)) return { type: 'dividing', item, dividing }
   if (item.kind === 'election' && (!item.voted || seats !== null)) return { type: 'nominations', item, seats }

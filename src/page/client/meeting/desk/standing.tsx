@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { t } from '../../forms/terms/texts.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { droppedAs, type Item } from '../../live/assembly/items.ts'
 import { openBadge } from '../../proceedings/open-badge.tsx'
 import { OutcomeBadge } from '../../proceedings/outcome.tsx'
 
@@ -11,6 +11,6 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
   if (open) return open
   if (outcome && state !== 'withdrawn' && state !== 'postponed') return <OutcomeBadge item={item} />
   if (proposed && state === 'planned') return <span class="badge no">{t('state.proposed')}</span>
-  if (state === 'withdrawn' && item.hasFallen) return <span class="hint">{t('state.fallen')}</span>
+  if (state === 'withdrawn') return <span class="hint">{t(`state.${droppedAs(item)}`)}</span>
   return state === 'planned' || state === 'now' ? null : <span class="hint">{t(`state.${state}`)}</span>
 }

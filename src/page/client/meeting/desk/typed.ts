@@ -14,11 +14,12 @@ function typedInReview({ terms, wordings = {}, itemsQuestion }: Review): Typed {
   return [textBeforeCorrection(terms), terms.correction || question]
 }
 
-export function typedAtDesk({ review, amending, dividing, wording }: Local): Typed {
+export function typedAtDesk({ review, amending, dividing, wording, rewording }: Local): Typed {
   return [
     ...(review && !review.terms.items ? typedInReview(review) : []),
     amending?.text,
     ...(dividing ?? []),
     wording,
+    rewording?.text,
   ]
 }

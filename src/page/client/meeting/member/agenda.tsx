@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Background, Recommendation } from '../../ballot/background.tsx'
-import { indentOf, type Item, textBelow } from '../../live/assembly/items.ts'
+import { indentOf, isListedFor, type Item, textBelow } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import type { State } from '../../live/state.ts'
 import { Link, MainButton, Title } from '../../ballot/step.tsx'
-import { ItemWords } from './wording.tsx'
+import { ItemWords, useDebated, usePassages } from './wording.tsx'
 import { CandidacyLinks, Candidates, takesNames } from './candidates.tsx'
 import { Details } from './details.tsx'
 import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
@@ -20,7 +20,8 @@ type AgendaProps = { state: State; open: Open; instead: ComponentChildren }
 
 /** All items with their outcomes. Each unfolds to its text and candidates. */
 export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
-  const { agenda, meeting } = state
+  const { meeting, you } = state
+  const agenda = useDebated(state.agenda).filter((item) => isListedFor(item, you?.name))
   const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
   return (
     <section class="step">
@@ -45,7 +46,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
           (!isOver && (
             <MainButton
               look="other"
-              label={t(meeting.state === 'pending' && !state.isGuest ? 'motion.title' : 'propose.title')}
+              label={s(meeting.state === 'pending' && !state.isGuest ? 'motion.title' : 'propose.title')}
               onPress={() => open({ type: 'propose' })}
             />
           ))}
@@ -56,6 +57,7 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
 
 function Entry({ item, state, open }: { item: Item; state: State; open: Open }): JSX.Element {
   const [isOpen, unfold] = useState(false)
+  const passages = usePassages(state.agenda)
   const { id, text, background, mover, kind } = item
   const line = <ItemLine agenda={state.agenda} item={item} />
   if (text === '' && !background && mover === '' && kind !== 'election' && !takesAmendments(item, state))
@@ -71,6 +73,7 @@ function Entry({ item, state, open }: { item: Item; state: State; open: Open }):
             </p>
           )}
           <AsMoved item={item} />
+          {passages && <passages.OldAndNew motion={item} />}
           <Recommendation item={item} />
           <Background text={background} />
           {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}

@@ -1,17 +1,16 @@
 import type { JSX } from 'preact'
-import {
-  againstPresent,
-  isOvertaken,
-  placeToWord,
-} from '../../../../meeting/parts/agenda/standing/clashes.ts'
-import { isNumbered } from '../../../../meeting/parts/agenda/standing/passages.ts'
+import { useState } from 'preact/hooks'
+import { asAmended, asWorded, wordsAtClashes } from '../../../../meeting/parts/agenda/standing/amended.ts'
+import { hasNumbers } from '../../../../meeting/parts/agenda/standing/paragraphs.ts'
+import { numberedText } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { maxWords } from '../../../../meeting/voting/words.ts'
 import { Link } from '../../ballot/step.tsx'
-import { Changes, Numbered } from '../../kit/changes.tsx'
+import { Changes } from '../../kit/changes.tsx'
+import { Numbered } from '../../kit/numbered.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import { useKept } from '../../live/hooks.ts'
-import { nameOf } from '../../proceedings/items.tsx'
+import { nameOf, takesAmendments } from '../../proceedings/items.tsx'
 import { t } from '../../proceedings/texts.ts'
 import { Field, type FormProps, Frame } from './form-frame.tsx'
 import { s } from './sheet-texts.ts'
@@ -20,7 +19,7 @@ type Words = { original: string; text: string }
 
 /**
  * `text` is the whole text. Its first `head` and last `tail` characters are not in the field.
- * `earlier` is what the member had written before a sentence of it was changed.
+ * `earlier` is what the member had written before a paragraph of it was changed.
  */
 type Draft = Words & { head?: number; tail?: number; reason?: string; earlier?: Words | undefined }
 
@@ -28,10 +27,23 @@ type Draft = Words & { head?: number; tail?: number; reason?: string; earlier?: 
 function draftNow(kept: Draft | null, start: string): Draft {
   if (!kept || kept.original === start) return kept ?? { original: start, text: start }
   const { original, text, reason = '', earlier } = kept
-  const draft = { original: start, text: againstPresent(start, kept), reason, earlier }
-  if (!isOvertaken(start, kept)) return draft
-  const { from, to } = placeToWord(start, kept)
-  return { ...draft, head: from, tail: draft.text.length - to, earlier: { original, text } }
+  const amended = asAmended(start, kept)
+  if (amended !== null) return { original: start, text: amended, reason, earlier }
+  // The field reaches from the first clash to the last. No stored text has this sign.
+  const clashes = wordsAtClashes(start, kept)
+  const marked = asWorded(
+    start,
+    kept,
+    clashes.map(() => '\0'),
+  )
+  return {
+    original: start,
+    text: marked.split('\0').reduce((whole, part, n) => whole + (clashes[n - 1] ?? '') + part),
+    head: marked.indexOf('\0'),
+    tail: marked.length - marked.lastIndexOf('\0') - 1,
+    reason,
+    earlier: { original, text },
+  }
 }
 
 function pickedIn(text: string, paragraph: number): Draft {
@@ -39,21 +51,39 @@ function pickedIn(text: string, paragraph: number): Draft {
   return { original: text, text, head: index, tail: text.length - index - words.length }
 }
 
+/** The way to an amendment from outside the agenda. */
+export function MotionPicker(props: FormProps): JSX.Element {
+  const [picked, pick] = useState<number | null>(null)
+  const motions = props.state.agenda.filter((one) => takesAmendments(one, props.state))
+  const item = motions.length === 1 ? motions[0] : motions.find(({ id }) => id === picked)
+  if (item) return <AmendmentForm key={item.id} {...props} item={item} />
+  return (
+    <Frame {...props} title={t('amend.title')} label={s('amend.motion')} command={null}>
+      {motions.map((one) => (
+        <button key={one.id} type="button" dir="auto" onClick={() => pick(one.id)}>
+          {nameOf(one)}
+        </button>
+      ))}
+    </Frame>
+  )
+}
+
 export function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Element {
   const [kept, keep] = useKept<Draft | null>(`amendment.${item.id}`, null)
   const original = wordingOf(item)
   const start = textToAmend(props.state.agenda, item)
   const frame = { ...props, over: nameOf(item), title: t('amend.title') }
-  if (!kept && isNumbered(start))
+  const numbered = numberedText([], item, start)
+  if (!kept && hasNumbers(numbered))
     return (
       <Frame {...frame} label={s('amend.pick')} command={null}>
         <p class="step-text">
           <Numbered
-            text={start}
-            each={(paragraph, n) => (
+            {...numbered}
+            each={(paragraph, number, n) => (
               <>
                 {paragraph}{' '}
-                <Link onPress={() => keep(pickedIn(start, n))}>{s('amend.paragraph', { n: n + 1 })}</Link>
+                <Link onPress={() => keep(pickedIn(start, n))}>{s('amend.paragraph', { n: number })}</Link>
               </>
             )}
           />
@@ -71,14 +101,22 @@ export function AmendmentForm({ item, ...props }: FormProps & { item: Item }): J
     <Frame
       {...frame}
       label={s(isChanged ? 'amend.send' : 'amend.first')}
-      command={isChanged ? { type: 'amend', item: item.id, text, original, ...background } : null}
+      command={
+        isChanged
+          ? { type: 'amend', item: item.id, text: asAmended(start, draft) ?? text, original, ...background }
+          : null
+      }
       onStored={() => keep(null)}
     >
       {earlier && (
         <>
           <p role="status">{s('amend.earlier')}</p>
           <p class="step-text" dir="auto">
-            <Changes before={earlier.original} after={earlier.text} />
+            <Changes
+              before={earlier.original}
+              after={earlier.text}
+              numbers={numberedText([], item, earlier.original).numbers}
+            />
           </p>
         </>
       )}
@@ -89,12 +127,14 @@ export function AmendmentForm({ item, ...props }: FormProps & { item: Item }): J
         rows={5}
         onWrite={(typed) => keep({ ...draft, text: before + typed + after })}
       />
-      {!isChanged && isNumbered(start) && <Link onPress={() => keep(null)}>{s('amend.other')}</Link>}
+      {(isChanged || hasNumbers(numbered)) && (
+        <Link onPress={() => keep(null)}>{s(isChanged ? 'amend.discard' : 'amend.other')}</Link>
+      )}
       {isChanged && (
         <>
           <h3>{s('amend.preview')}</h3>
           <p class="step-text" dir="auto">
-            <Changes before={original} after={text} />
+            <Changes before={original} after={text} numbers={item.numbers} />
           </p>
           <Field
             label={s('amend.reason')}

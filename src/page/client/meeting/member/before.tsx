@@ -1,18 +1,19 @@
 import type { JSX } from 'preact'
 import { wallNow } from '../../kit/clock.ts'
 import { pagePath } from '../../live/addresses.ts'
+import { isListedFor } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
-import { Link, MainButton, Title } from '../../ballot/step.tsx'
+import { MainButton, Title } from '../../ballot/step.tsx'
 import { Details } from './details.tsx'
 import { ItemList } from '../../proceedings/items.tsx'
-import { canGiveProxy, givenBy, Proxies } from './proxies.tsx'
+import { canGiveProxy, givenBy, proxiesOf } from './proxies.tsx'
 import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
-import { canMove, motionDeadline } from './motions.ts'
+import { usePart } from '../use-part.ts'
 import { withoutZeroOffset } from '../../../../texts/zone-name.ts'
 
 /** In the reader's own zone, as are the times in the talk. */
@@ -34,13 +35,16 @@ function mayVoteInAdvance({ assembly, details, isGuest, isVoteless }: State): bo
 
 /** The first screen, until the chair opens the meeting. */
 export function Before({ state, open }: { state: State; open: Open }): JSX.Element {
-  const { client, language } = useTools()
+  const { language } = useTools()
   const { you, assembly, agenda } = state
   const { begins } = state.details
   const isAhead = begins !== undefined && begins - wallNow() > 3_600_000
   const given = givenBy(state)
   const isRepresented = given !== undefined && !given.isVoid && !given.isResting
   const own = agenda.filter(({ proposed, mover }) => proposed && mover === you?.name)
+  const hasOwnLines =
+    state.isGuest || state.isVoteless || given !== undefined || proxiesOf(state).length + own.length > 0
+  const { part: forms } = usePart('forms', isAhead || hasOwnLines)
   return (
     <section class="step">
       <p class="step-over">
@@ -51,22 +55,10 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
             })}
       </p>
       <Title>{isRepresented ? t('proxy.stored') : t('youAre', { name: you?.name ?? '' })}</Title>
-      <Proxies state={state} />
-      {own.map(({ id, title }) => (
-        <p key={id} dir="auto">
-          {t('motion.waits', { title })}{' '}
-          <Link onPress={() => client.give({ type: 'unpropose', item: id })}>{t('names.withdraw')}</Link>
-        </p>
-      ))}
-      <p>
-        {t(isRepresented ? 'proxy.done' : isAhead ? 'before.ahead' : 'before.more')}{' '}
-        {isAhead && motionDeadline(state, language)}
-      </p>
-      {isAhead && canMove(state) && (
-        <button type="button" onClick={() => open({ type: 'motion' })}>
-          {t('motion.title')}
-        </button>
-      )}
+      {forms && <forms.Proxies state={state} />}
+      {forms && <forms.OwnProposals items={own} />}
+      <p>{t(isRepresented ? 'proxy.done' : isAhead ? 'before.ahead' : 'before.more')}</p>
+      {forms && isAhead && <forms.WaysToMove state={state} open={open} />}
       {mayVoteInAdvance(state) && (
         <a class="choice" href={`${pagePath}/vote`}>
           {t('before.advance')}
@@ -76,7 +68,7 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       <Papers state={state} />
       {assembly && !isAhead && !isRepresented && <Quorum assembly={assembly} />}
       {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
-      <ItemList items={agenda} />
+      <ItemList items={agenda.filter((item) => isListedFor(item, you?.name))} />
       <Footer class="step-foot">
         {canGiveProxy(state) && (
           <MainButton look="other" label={t('proxy.title')} onPress={() => open({ type: 'proxy' })} />

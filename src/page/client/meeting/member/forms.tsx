@@ -9,20 +9,25 @@ import { nameOf } from '../../proceedings/items.tsx'
 import { type Person, PersonPicker } from './person-picker.tsx'
 import type { Sheet } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
-import { canChooseProxy, Proxies, proxiesOf } from './proxies.tsx'
+import { canChooseProxy, proxiesOf } from './proxies.tsx'
+import { Proxies } from './proxy-lines.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
 import { fits } from '../../kit/limited.tsx'
-import { AmendmentForm } from './amendment-form.tsx'
+import { AmendmentForm, MotionPicker } from './amendment-form.tsx'
 import { Field, type FormProps, Frame } from './form-frame.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
 
 /** The form that the user has opened. What is typed in it is kept in the browser, as a vote may come at any time. */
 export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Element {
   if (!('item' in sheet)) {
-    const Plain = { proxy: ProxyForm, motion: ProposalForm, propose: ProposalForm, request: RequestForm }[
-      sheet.type
-    ]
+    const Plain = {
+      proxy: ProxyForm,
+      motion: ProposalForm,
+      propose: ProposalForm,
+      request: RequestForm,
+      amendAny: MotionPicker,
+    }[sheet.type]
     return <Plain {...props} />
   }
   const item = props.state.agenda.find(({ id }) => id === sheet.item)
@@ -48,7 +53,7 @@ function ProposalForm(props: FormProps): JSX.Element {
   return (
     <Frame
       {...props}
-      title={t(`${type}.title`)}
+      title={s(`${type}.title`)}
       label={s(`${type}.send`)}
       command={
         title.trim() === '' ||

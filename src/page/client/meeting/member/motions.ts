@@ -1,5 +1,5 @@
 import type { State } from '../../live/state.ts'
-import { t } from '../../proceedings/texts.ts'
+import { s } from './sheet-texts.ts'
 
 export const canMove = ({ meeting, isGuest, details }: State): boolean =>
   meeting?.state === 'pending' && !isGuest && !details.motions?.isOver
@@ -12,5 +12,5 @@ export function motionDeadline({ details: { motions } }: State, language: string
     month: 'long',
     timeZone: 'UTC',
   })
-  return t(motions.isOver ? 'motion.over' : 'motion.until', { day })
+  return s(motions.isOver ? 'motion.over' : 'motion.until', { day })
 }

@@ -9,7 +9,8 @@ import type { Result as Ended } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Result } from '../question/result.tsx'
 import { Link, MainButton, Title } from '../../ballot/step.tsx'
-import { Competing, ItemWords } from './wording.tsx'
+import { shownTitle } from '../../ballot/shown-title.ts'
+import { ItemWords, useDebated, usePassages } from './wording.tsx'
 import { Before } from './before.tsx'
 import { CandidacyLinks, candidacyOf, Candidates, takesNames } from './candidates.tsx'
 import { DemandLinks } from './demand.tsx'
@@ -32,8 +33,8 @@ type NowProps = { state: State; open: Open }
 /** The current step, while no vote is under way. */
 export function Now({ state, open }: NowProps): JSX.Element {
   const [closed, close] = useKept('closedResult', 0)
-  const { meeting, floor, agenda } = state
-  const item = agenda.find((one) => one.state === 'now')
+  const { meeting, floor } = state
+  const item = useDebated(state.agenda).find((one) => one.state === 'now')
   const result = currentResult(state)
   const isSpeaker = hasFloor(state)
   // The floor hides an earlier result, but not that of a vote during the speech.
@@ -151,7 +152,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
   const give = useGive(state)
   const { agenda, assembly } = state
   const motion = agenda.find(({ id }) => id === amendedMotion(item)) ?? item
-  const amendments = agenda.filter((one) => amendedMotion(one) === item?.id && one.state !== 'withdrawn')
+  const passages = usePassages(agenda)
   const isNominating = item !== undefined && takesNames(item, state)
   const [above] = ancestorsOf(agenda, item)
   const next = agenda.find((one) => one.state === 'planned' && !one.proposed)
@@ -167,12 +168,13 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       <p class="step-over">
         <span dir="auto">{item && place(item)}</span> {assembly && <QuorumBadge assembly={assembly} />}
       </p>
-      <Title>{item ? titleOf(item) : t('open.title')}</Title>
-      {!item && next && <p dir="auto">{t('open.next', { item: titleOf(next) })}</p>}
+      <Title>{item ? shownTitle(item) : t('open.title')}</Title>
+      {!item && next && <p dir="auto">{t('open.next', { item: shownTitle(next) })}</p>}
       {!item && <p class="hint">{t('open.more')}</p>}
       <Recommendation item={item} />
       <Wording agenda={state.agenda} item={item} />
       {item && <AsMoved item={item} />}
+      {passages && <passages.OldAndNew motion={item} />}
       <Background text={item?.background} />
       <Papers state={state} item={item?.id ?? null} />
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
@@ -186,18 +188,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
         </>
       )}
       {item && <SubItemList agenda={agenda} item={item} />}
-      {amendments.length > 0 && <h3>{t('amend.list')}</h3>}
-      {amendments.map((one) => (
-        <details key={one.id} class="amendment">
-          <summary>
-            <ItemLine agenda={agenda} item={one} />
-          </summary>
-          <Wording agenda={state.agenda} item={one} />
-          <Competing agenda={agenda} item={one} />
-          <Background text={one.background} />
-          {one.mover !== '' && <p class="hint">{t('item.mover', { name: one.mover })}</p>}
-        </details>
-      ))}
+      {passages && item && <passages.AmendmentList agenda={agenda} item={item} />}
       <Foot
         state={state}
         open={open}

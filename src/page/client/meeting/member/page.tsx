@@ -20,6 +20,7 @@ import { proxiesOf } from './proxies.tsx'
 import { QuorumAnnouncer } from '../../proceedings/quorum.tsx'
 import { takeLinkedSheet, type Sheet } from './sheets.ts'
 import { type Tab, Tabs } from './tabs.tsx'
+import { usePassages } from './wording.tsx'
 import { useTalk } from './talk.ts'
 import { t } from '../../proceedings/texts.ts'
 import { CallToHall, HallDuties, hasHallDuty } from './hall.tsx'
@@ -40,10 +41,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
-  const { part: passages } = usePart(
-    'passages',
-    state.agenda.some(({ original }) => original !== undefined),
-  )
+  const passages = usePassages(state.agenda)
   const { part: forms } = usePart(
     'forms',
     asked !== null || isAhead || wanted === 'agenda' || wanted === 'people',
@@ -126,7 +124,7 @@ export function MemberPage({ state, connection, settings, Talk }: Common & { sta
           {/* A ballot stays mounted behind other tabs: it keeps its marks, and a teller's page goes on signing. */}
           <div {...panel('now')}>
             {poll ? (
-              <Ballot key={poll.id} state={state} poll={poll} Amendment={passages?.AmendmentOnBallot} />
+              <Ballot key={poll.id} state={state} poll={poll} marks={passages} />
             ) : (
               <Contained until={state.agenda}>
                 <Now state={state} open={open} />

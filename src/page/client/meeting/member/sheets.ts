@@ -3,17 +3,17 @@ import type { Refusal } from '../../live/state.ts'
 
 /** A form that takes the place of a tab until it is sent or left. */
 export type Sheet =
-  | { type: 'proxy' | 'motion' | 'propose' | 'request' }
+  | { type: 'proxy' | 'motion' | 'propose' | 'request' | 'amendAny' }
   | { type: 'amend' | 'nominate'; item: number }
 
 export type Open = (sheet: Sheet) => void
 
-/** The form that a link with `#proxy` or `#motion` asks for. A reload does not open it again. */
+/** The form that a link with `#proxy`, `#motion` or `#amend` asks for. A reload does not open it again. */
 export function takeLinkedSheet(): Sheet | null {
   const type = location.hash.slice(1)
-  if (type !== 'proxy' && type !== 'motion') return null
+  if (type !== 'proxy' && type !== 'motion' && type !== 'amend') return null
   replaceAddress(location.pathname + location.search)
-  return { type }
+  return { type: type === 'amend' ? 'amendAny' : type }
 }
 
 /** The forms for these commands can be long, so they show a refusal themselves, beside their button. */

@@ -25,7 +25,9 @@ export function DeskOrTable(props: Common & { state: State }): JSX.Element {
   const { vault } = useTools()
   const [broughtItem, bringItem] = useState<number | null>(null)
   const [chosen, choose] = useKept<boolean | null>('table', null)
-  const [isFormLinked, setFormLinked] = useState(() => ['#proxy', '#motion'].includes(location.hash))
+  const [isFormLinked, setFormLinked] = useState(() =>
+    ['#proxy', '#motion', '#amend'].includes(location.hash),
+  )
   const wantsTable = !isFormLinked && (chosen ?? details.isAtTable === true)
   const isOtherVote = hasVoteForDesk(state)
   const isWriting = useIsWriting()

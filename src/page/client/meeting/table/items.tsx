@@ -11,7 +11,7 @@ import { Standing } from '../desk/standing.tsx'
 import { ActionButton } from '../desk/buttons.tsx'
 import { t } from './texts.ts'
 import { withoutRepeatedTitles } from '../../../../meeting/parts/agenda/joint-words.ts'
-import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { shownTitle } from '../../ballot/shown-title.ts'
 import { motionVerdict } from '../../ballot/verdict.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
 import { t as ofMembers } from '../../proceedings/texts.ts'
@@ -36,7 +36,7 @@ type RowProps = {
 
 export function ItemRow({ item, indent, isOpen, onOpen, onFocus, children }: RowProps): JSX.Element {
   const { label, outcome, state, proposed } = item
-  const title = titleOf(item)
+  const title = shownTitle(item)
   const isNotable = outcome !== undefined || proposed || state === 'withdrawn' || state === 'postponed'
   return (
     <li class={indent}>

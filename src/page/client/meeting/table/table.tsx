@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { OldAndNew } from '../../kit/changes.tsx'
 import { Background, Recommendation } from '../../ballot/background.tsx'
 import { t as ofDesk } from '../../forms/terms/texts.ts'
 import { indentOf, type Item, takesSubItems, textBelow } from '../../live/assembly/items.ts'
@@ -292,6 +293,7 @@ function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element 
           >
             {isOpen && <UndecidedWholes motions={agenda.filter((one) => isLeft(one, item))} />}
             <Wording item={textBelow(item)} />
+            <OldAndNew motion={item} />
             <Recommendation item={item} />
             <Background text={item.background} isFolded />
             <AsMoved item={item} />

@@ -1,0 +1,69 @@
+import {
+  annul,
+  edit,
+  hold,
+  item,
+  motion,
+  open,
+  restart,
+  testMeetings,
+} from '../../../../test/support/meeting-rows.ts'
+import { paragraphOf, programme } from '../../../../test/support/programme.ts'
+
+const text = programme(5)
+const amend = (edited: string, more?) => ({ type: 'amend', item: 1, text: edited, ...more })
+const carry = (id: number) => hold({ item: id, purpose: 'amendment' }, 0)
+const struck = text.replace(`${paragraphOf(2)}\n`, '')
+const numbered = (id: number, numbers: string | undefined) => item(id, { numbers })
+
+/** As an earlier release has stored them. */
+function withoutNumbers({ view: { assembly } }): void {
+  assembly.parts.agenda = assembly.parts.agenda.map((one) => ({
+    ...one,
+    numbers: undefined,
+    originalNumbers: undefined,
+  }))
+}
+
+testMeetings(
+  'numbers follow the text until the opening, and then stay',
+  [motion('Programme', { text }), amend(struck), amend(text.replace('1004', '4'))],
+  [
+    [numbered(3, '1-5')],
+    [edit(1, { text: `We walk.\n${text}` }), numbered(1, '1-6')],
+    [edit(1, { text: `We walk.\n${text}` }), numbered(3, '2-6')],
+    [edit(1, { text: 'We walk.' }), numbered(1, '')],
+    [open, edit(1, { text: `We walk.\n${text}` }), numbered(1, '0a 1-5')],
+    [open, edit(1, { text: struck }), edit(1, { text }), numbered(1, '1-5')],
+    [open, carry(2), edit(1, { text: struck }), restart, numbered(1, '1 3-5')],
+    [open, carry(2), edit(1, { text: struck }), amend(`${struck}\nWe sing.`), numbered(4, '1 3-5')],
+    [open, carry(2), edit(1, { text: struck }), annul(1), numbered(1, '1-5')],
+    [
+      [amend(text.replace(paragraphOf(2), `${paragraphOf(2)}\nWe sing.`)), open, carry(2), carry(4)],
+      edit(1, { text: text.replace(paragraphOf(2), 'We sing.') }),
+      numbered(1, '1 1a 3-5'),
+    ],
+    [
+      [open, carry(2), edit(1, { text: struck.replace('1004', '9') })],
+      { type: 'reword', item: 3, original: struck.replace('1004', '9'), text: struck.replace('1004', '4') },
+      numbered(3, '1 3-5'),
+    ],
+    [
+      open,
+      carry(2),
+      edit(1, { text: struck }),
+      withoutNumbers,
+      edit(3, { notes: 'Next' }),
+      numbered(1, '1 3-5'),
+    ],
+    [
+      open,
+      carry(2),
+      edit(1, { text: struck }),
+      withoutNumbers,
+      edit(3, { notes: 'Next' }),
+      numbered(3, '1-5'),
+    ],
+    [motion('Short'), amend('We do not.', { item: 4 }), numbered(5, undefined)],
+  ],
+)

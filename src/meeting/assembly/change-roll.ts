@@ -91,6 +91,7 @@ function substitute(
       present: isPresent ? delegate.name : 'none',
       proxies: proxies.map((one) => `${one.principalName} → ${one.holderName}`).join(', ') || 'none',
       titles: answered.map(({ title }) => title).join('; ') || 'none',
+      ...(delegate.place === member && { isHandedBack: 'true' }),
     })
   const taken = { place: placeOf(roll, replaces), weight: inShares(weightOf(roll, replaces)) }
   const mandates = proxies.map(({ principal }): MandateWrite => ({

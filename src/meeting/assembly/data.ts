@@ -358,7 +358,7 @@ export type PartEvents = {
   agenda: AgendaData
   minuted: readonly TimedNote[]
   floor: FloorData
-  guest: { isGuest: boolean; isVoteless?: true }
+  guest: { isGuest: boolean; isVoteless?: true; replacedBy?: string; replaces?: string }
   seal: SealData
   lobby: LobbyData
   details: Details

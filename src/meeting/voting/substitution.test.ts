@@ -64,6 +64,22 @@ const seat = (user: number, replaces: number, more = {}) => ({
 })
 const question = { type: 'newpoll', kind: 'motion', question: 'Lunch?', minutes: 5, item: null }
 
+test('a delegate and their substitute are told of each other, until the place is handed back', () => {
+  const meeting = opened()
+  for (const member of [3, 7, 8]) meeting.come(member)
+  const told = () =>
+    [3, 7, 8].map((member) => meeting.told(member, 'guest')).map((one) => one?.replacedBy ?? one?.replaces)
+  const [delegate, first, second] = [3, 7, 8].map((member) => attendeeOf(member).name)
+  for (const [user, replaces, names] of [
+    [7, 3, [first, delegate, undefined]],
+    [8, 7, [second, undefined, delegate]],
+    [3, 8, [undefined, undefined, undefined]],
+  ]) {
+    assert.equal(meeting.ask(1, seat(user, replaces, { confirmed: true })), 'done')
+    assert.deepEqual(told(), names)
+  }
+})
+
 test('a substitution is refused with its cause', () => {
   const meeting = opened()
   for (const [command, answer] of [

@@ -56,9 +56,12 @@ test('a substitute has the shares and the class of each delegate in turn, and th
   const { short, facts, extract } = await meeting.finish()
   assert.match(
     flat(short),
-    /Flo took the place of Ed\. 1\W+Oars.* Ed took the place of Flo\. Flo took the place of Di\. 2\W+Sails.* Flo took the place of Cy\. 3\W+Maps/,
+    /Flo took the place of Ed\. 1\W+Oars.* Ed took their place back from Flo\. Flo took the place of Di\. 2\W+Sails.* Flo took the place of Cy\. 3\W+Maps/,
   )
-  assert.equal(occurrences(short, 'took the place'), 5)
+  assert.deepEqual(
+    ['took the place', 'took their place back'].map((words) => occurrences(short, words)),
+    [3, 2],
+  )
   assert.deepEqual(
     facts.acts.filter(({ isBeforeOpening, toldAt, boxedAt }) => !isBeforeOpening && (toldAt ?? boxedAt)),
     [],

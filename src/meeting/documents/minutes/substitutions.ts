@@ -1,4 +1,5 @@
 import type { MinutesFacts, Substitution } from '../../minutes/facts.ts'
+import { isDelegate } from '../../minutes/acts/substitutes.ts'
 import { namingIn } from './namesakes.ts'
 import type { Wording } from './wording.ts'
 
@@ -11,5 +12,9 @@ export function substitutionText(
   { t }: Pick<Wording, 't'>,
 ): string {
   const named = namingIn(facts)
-  return t('substituted', { name: named(name, id), delegate: named(replaces.name, replaces.id) })
+  const isBack = id !== undefined && isDelegate(facts, id) && !isDelegate(facts, replaces.id)
+  return t(isBack ? 'handedBack' : 'substituted', {
+    name: named(name, id),
+    delegate: named(replaces.name, replaces.id),
+  })
 }

@@ -65,6 +65,7 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
         )}
       </Standing>
     )
+  const { replacedBy } = state
   const isBarred = you !== null && (poll.barred ?? []).includes(you.id)
   const n = mandates.filter(({ holder, counts }) => holder === you?.id && counts).length
   const { class: only, presiding } = poll.census ?? {}
@@ -75,7 +76,8 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
   return (
     <Standing word={t('none.title')}>
       <p>
-        {reason ??
+        {(replacedBy && t('replacedBy', { name: replacedBy })) ??
+          reason ??
           t(
             isBarred
               ? 'none.barred'

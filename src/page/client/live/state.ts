@@ -161,6 +161,9 @@ export type State = Reading &
     hall: Hall
     isGuest: boolean
     isVoteless: boolean
+    /** The substitute who has the user's place, or the delegate whose place the user has. */
+    replacedBy?: string | undefined
+    replaces?: string | undefined
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     declarations: PartEvents['declarations']
@@ -259,6 +262,8 @@ function welcome(state: State, data: Welcome, now: number): State {
     silence: null,
     declarations: [],
     isGuest: false,
+    replacedBy: undefined,
+    replaces: undefined,
     isVoteless: false,
     limits,
     here: 0,

@@ -61,7 +61,13 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
           }
         : { ...state, hall: { ...state.hall, [frame.type]: frame.data } }
     case 'guest':
-      return { ...state, isGuest: frame.data.isGuest, isVoteless: frame.data.isVoteless === true }
+      return {
+        ...state,
+        isGuest: frame.data.isGuest,
+        isVoteless: frame.data.isVoteless === true,
+        replacedBy: frame.data.replacedBy,
+        replaces: frame.data.replaces,
+      }
     case 'presiding':
       return { ...state, presiding: frame.data.chair, awaitedChairs: frame.data.awaited ?? [] }
     case 'offices':

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { isCommonRefusal, named, refusalText, useTools } from '../../live/hooks.ts'
 import type { Refusal, State } from '../../live/state.ts'
+import { t as ofVotes } from '../../ballot/texts.ts'
 import { Recounts } from '../question/recount.tsx'
 import { usePart } from '../use-part.ts'
 import { OwnNominations } from './candidates.tsx'
@@ -10,6 +11,11 @@ import { isOfLongForm } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 
 type NoticesProps = { state: State; isToVote: boolean; hasForm: boolean }
+
+function Substitution({ state: { replacedBy, replaces } }: { state: State }): JSX.Element | null {
+  const name = replacedBy ?? replaces
+  return name ? <p class="notice">{ofVotes(replacedBy ? 'replacedBy' : 'replaces', { name })}</p> : null
+}
 
 /** What needs the user on any tab. While they have a ballot to cast, only what concerns a vote takes room from it. */
 export function Notices({ state, isToVote, hasForm }: NoticesProps): JSX.Element {
@@ -44,6 +50,7 @@ export function Notices({ state, isToVote, hasForm }: NoticesProps): JSX.Element
         <Recounts state={state} />
         <div role="status">
           <OwnNominations state={state} />
+          {state.meeting?.state === 'open' && !state.poll && <Substitution state={state} />}
           {state.hall.checkin?.way === 'paper' && state.meeting?.state === 'open' && !hasHallDuty(state) && (
             <p class="notice">{t('noPhone')}</p>
           )}

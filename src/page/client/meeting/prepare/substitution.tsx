@@ -65,7 +65,7 @@ export function Substitution({ state }: { state: State }): JSX.Element {
           onClose={() => client.dismissRefusal(asked.key)}
         >
           <p>{deskRefusalText(asked)}</p>
-          <BoxAhead lead="box.displaced" when="close" />
+          {!asked.values?.['isHandedBack'] && <BoxAhead lead="box.displaced" when="close" />}
         </AskDialog>
       )}
     </form>

@@ -225,3 +225,15 @@ test('a night counts although the server’s laptop was closed', async () => {
   await congress.give(inHall(ed), resume)
   assert.match(await ask(congress.desk, carry(2)), /quorum/)
 })
+
+test('the short minutes name the end of the first day once for all who did not come back', async () => {
+  const congress = await openCongress()
+  await congress.give(adjourn)
+  await congress.night()
+  await congress.give(inHall(ed, flo), resume, decide(2))
+  await congress.finish()
+  assert.match(
+    await congress.read('.txt?form=short'),
+    /Present: Ada \(chair\), [^;]*; until [^;(]*: Bo, Cy, Di\./,
+  )
+})

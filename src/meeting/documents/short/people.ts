@@ -157,19 +157,32 @@ export function peopleBlocks(wording: ShortWording): Block[] {
   const inRows = officers.filter(([, names]) => !names.every(isListed))
   const named = namingIn(facts)
   const inSubstitutions = new Set(substitutionsIn(facts).flatMap(({ id, replaces }) => [id, replaces.id]))
+  const byAbsence = Map.groupBy(present, (one) => absences(one, wording).join(', '))
+  // On a second day many are missing, and a date for each would bury their names.
+  const groups = facts.adjournments
+    ? [...byAbsence].filter(([absence, all]) => absence && all.length > 2)
+    : []
+  const grouped = groups.flatMap(([, all]) => all)
   const entryOf = (one: Attendee): string => {
     const roles = officers.filter(([, names]) => names.includes(one.name) && names.every(isListed))
     const remarks = [
       ...roles.map(([role]) => short('as', { role })),
       ...(one.isEntitled || inSubstitutions.has(one.id) ? [] : [short('voteless')]),
       ...new Set(one.stays.flatMap(({ via }) => (via === null ? [] : short('via', { name: via })))),
-      ...absences(one, wording),
+      ...(grouped.includes(one) ? [] : absences(one, wording)),
     ]
     const name = named(one.name, one.id)
     return remarks.length > 0 ? `${name} (${remarks.join(', ')})` : name
   }
+  const lists = [
+    present
+      .filter((one) => !grouped.includes(one))
+      .map(entryOf)
+      .join(', '),
+    ...groups.map(([label, all]) => t('labelled', { label, text: all.map(entryOf).join(', ') })),
+  ]
   return runOn([
-    [short(facts.restated?.about ? 'amongPresent' : 'present'), present.map(entryOf).join(', ')],
+    [short(facts.restated?.about ? 'amongPresent' : 'present'), lists.filter(Boolean).join(t.sign(';'))],
     ...inRows.map(([role, names]): Fact => [roleLabel(role, t), names.join(', ')]),
     [short('represented'), isCrowd ? '' : representedText(wording)],
     [t('guests'), guestsText(facts, t)],

@@ -26,7 +26,7 @@ import {
 import { censusLine } from '../voting/lines.ts'
 import { nameIn } from '../voting/names.ts'
 import { closingLines } from '../voting/question.ts'
-import { nonVoters, silentPeople, votesInHall } from '../voting/signs.ts'
+import { nonVoters, silentPeople, unseenAtBooth, votesInHall } from '../voting/signs.ts'
 import { endingLines } from './poll.ts'
 import { isTypedUp } from '../parts/details/typed-up.ts'
 
@@ -96,8 +96,11 @@ function presenceActs(meeting: InAssembly, question: Question, counted: Counted,
     // Totals do not show who it was that did not vote.
     return [{ ...atPoll, count: new Set([...absent.people, ...absent.votes]).size }]
   }
-  const doubtful = doubtfulPeople(meeting, question, now)
-  const chairs = doubtful.map((person) => confirmedBy(meeting, question, person))
+  const unseen = unseenAtBooth(meeting, question)
+  const doubtful = [...doubtfulPeople(meeting, question, now), ...unseen]
+  const chairs = doubtful.map((person) =>
+    unseen.includes(person) ? undefined : confirmedBy(meeting, question, person),
+  )
   const unconfirmed = actsOn(
     doubtful.filter((_, n) => chairs[n] === undefined),
     { kind: 'presenceUnconfirmed' },

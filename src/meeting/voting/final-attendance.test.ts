@@ -196,6 +196,28 @@ const cast = (meeting) => {
 }
 const afterCount = [open, secretly, openWith(), cast, wait(10)]
 
+const boothKey = 'b'.repeat(54)
+const boothDraws = (meeting) => meeting.ask(6, draw(6)[0], boothKey)
+const atBooth = [
+  { type: 'setbooth', key: boothKey },
+  checkIn(6, 'booth'),
+  open,
+  secretly,
+  boothDraws,
+  openWith(),
+]
+const lastCall = [cast, end, wait(19), wait(1)]
+
+testMeetings(
+  'a paper that the booth has drawn confirms nobody who never came to it',
+  [come(4, 5), quorumOf(6)],
+  [
+    [atBooth, lastCall, { electors: 6, acts: ['presenceUnconfirmed 6'] }],
+    [atBooth, { type: 'openbooth', user: 6 }, lastCall, { electors: 6, acts: [] }],
+  ],
+  observe,
+)
+
 testMeetings(
   'a ballot box takes its marks as it opens, and then shows nothing of connections',
   [come(4, 5)],

@@ -57,6 +57,13 @@ export function nonVoters(meeting: InAssembly, question: Question): MemberId[] {
 export const silentPeople = (meeting: InAssembly, question: Question): MemberId[] =>
   nonVoters(meeting, question).filter((person) => gaveNoSign(question, person))
 
+/** The booth draws its voters' papers before they come. One who never came cannot be taken out, but has given no sign. */
+export function unseenAtBooth({ assembly: { parts } }: InAssembly, question: Question): MemberId[] {
+  return Array.from(parts.hall)
+    .flatMap(([person, way]) => (way === 'booth' && !parts.booth.visited.includes(person) ? person : []))
+    .filter((person) => question.signs?.get(person) === false && hasVoted(question, person))
+}
+
 export const namedPeople = (meeting: InAssembly, people: readonly MemberId[]): SilentPeople['people'] =>
   people.map((id) => {
     const proxies = proxiesOf(meeting, id).length
@@ -73,7 +80,7 @@ export function votesRestingOn(
   const there = peopleIn(meeting, question)
   const resting = new Map<MemberId, MemberId>()
   for (const [member, { state }] of ledger.entries) {
-    if (state !== 'open' || hall?.undone?.includes(member)) continue
+    if (state === 'cast' || hall?.undone?.includes(member)) continue
     const { by, voter } = rightTo(meeting, question, member, there)
     const caster = by ?? voter ?? there.mandates.get(member)?.holder ?? member
     const casters = [caster, member].filter((person) => signs?.has(person) && !barred.includes(person))

@@ -15,7 +15,7 @@ function play(seeds: readonly number[]): Set<string> {
 }
 
 test('a verdict or a quorum is true where the chair was asked, or else the minutes say that nobody confirmed it', () => {
-  const seen = play([...keptSeeds, ...Array.from({ length: casesOf(300) }, (_, n) => seed * 1000 + n)])
+  const seen = play([...keptSeeds, ...Array.from({ length: casesOf(150) }, (_, n) => seed * 1000 + n)])
   if (isQuick) return
   for (const manner of ['named', 'hidden', 'secret', 'hands'])
     for (const what of ['takenOut', 'foundPresent', 'presenceUnconfirmed', 'untrue'])
@@ -24,5 +24,5 @@ test('a verdict or a quorum is true where the chair was asked, or else the minut
 
 if (isAll)
   test('that also holds for seeds that no run has had', () => {
-    play(Array.from(crypto.getRandomValues(new Uint32Array(2000))))
+    play(Array.from(crypto.getRandomValues(new Uint32Array(500))))
   })

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { toldOf } from '../../support/assembly.ts'
+import { openAsClerk } from '../../support/officers.ts'
 import { flat, openSociety } from '../../support/society.ts'
 import { motion } from '../../support/real-meeting.ts'
 import { sealedAgain, verifyBoth } from '../../support/verifiers.ts'
@@ -120,6 +121,32 @@ test('a show of hands is counted without those whom the chair marks with its con
   )
   assert.equal(told.length, 1)
   assert.match(flat(told[0].text), /Olga found that Ed had gone/)
+})
+
+test('a restart forgets neither a sign nor a mark', async () => {
+  const { meeting, phones, open, finish } = await call({ online: ['Ada', 'Bo'] })
+  await meeting.give(...['Bo', 'Hal'].map((name) => ({ type: 'checkin', user: ids[name], way: 'device' })))
+  await open('Cy', 'Di')
+  await meeting.take('Lights')
+  await meeting.on('Lights', 'newpoll', { kind: 'motion', question: 'Lights', minutes: 5 })
+  const { poll } = await toldOf(meeting.desk, 'papercount')
+  await meeting.give(
+    { type: 'papercount', poll, votes: [{ member: ids.Cy, answer: 0 }] },
+    { type: 'confirmcount', poll, version: 1, gone: [ids.Di] },
+  )
+  await club.plenum.kill()
+  for (const name of Object.keys(phones)) delete phones[name]
+  await club.start(['-rate', '0', '-grace', '0'])
+  meeting.desk = (await openAsClerk(club, meeting.id)).desk
+  await meeting.give({ type: 'endpoll', poll, gone: [ids.Bo, ids.Hal] })
+  const { json } = await (await finish()).vote.minutes()
+  const [{ electors, decision }] = json.facts.polls
+  assert.deepEqual(
+    electors.map(({ name }) => name),
+    ['Ada', 'Bo', 'Cy'],
+  )
+  assert.deepEqual(decision.outcome.attendance.gone, [ids.Di, ids.Hal])
+  assert.equal((await verifyBoth(json)).status, 0)
 })
 
 test('the desk proposes to bar those who have lately left the board, and that gets no note', async () => {

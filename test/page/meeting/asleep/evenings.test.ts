@@ -15,12 +15,12 @@ const truth = [4, 4, 3, 3]
 
 /**
  * `checkedIn` are the first so many members. `attendance` is that at each vote's start: it lacks a sleeper who is not
- * checked in, and has a leaver who still is. `couldVote` also has those who woke in time.
+ * checked in, and has a leaver who still is. `couldVote` also has those who woke in time, and lacks the leaver once they are marked.
  */
 const evenings = {
-  hall: { details: { place }, checkedIn: 3, attendance: [4, 4, 4, 3], couldVote: [4, 4, 4, 3] },
+  hall: { details: { place }, checkedIn: 3, attendance: [4, 4, 4, 3], couldVote: truth },
   online: { details: { call }, checkedIn: 0, attendance: [4, 3, 2, 3], couldVote: [4, 3, 3, 3] },
-  hybrid: { details: { place, call }, checkedIn: 2, attendance: [4, 3, 3, 3], couldVote: [4, 3, 4, 3] },
+  hybrid: { details: { place, call }, checkedIn: 2, attendance: [4, 3, 3, 3], couldVote: [4, 3, 3, 3] },
 }
 
 suite('who is here', { skip: noChromium }, async () => {

@@ -25,7 +25,7 @@ export type Asked = Readonly<{
   different: readonly string[]
 }>
 
-/** A flag that takes words with commas between them, each of which must pass `isValid`. */
+/** A flag that takes words with commas between them, each of which must pass `isValid`. A word's own comma follows a backslash. */
 const words = (
   value: string,
   takes: string,
@@ -37,7 +37,7 @@ const words = (
   takes,
   help,
   parse(text) {
-    const all = text === '' ? [] : text.split(',').map((word) => word.trim())
+    const all = text === '' ? [] : text.split(/(?<!\\),/).map((word) => word.replaceAll('\\,', ',').trim())
     if (!all.every(isValid)) throw new UsageError()
     return all
   },

@@ -1,7 +1,7 @@
 import type { Sql } from 'postgres'
 import { printable } from '../../edge/text/printable.ts'
 import { readBytes } from '../../edge/files/read-file.ts'
-import { mib } from '../../edge/files/text-file.ts'
+import { isMisread, mib } from '../../edge/files/text-file.ts'
 import { withKnownRows } from '../list/known-rows.ts'
 import { guessLayout, likeliestSheet } from '../list/layout.ts'
 import { type List, readList } from '../list/list.ts'
@@ -89,6 +89,20 @@ function flagsThatDecide({ doubt, role, question }: ColumnReading): string | nul
   return question?.needsAnswer || (doubt === 'rival' && question?.role === 'weight') ? '-columns' : null
 }
 
+/** Nobody may be watching, and such names would replace the right ones. The message is also shown to organisers, so it has no name. */
+function requireUngarbled(members: readonly Listed[], { file, encoding }: Asked): void {
+  const rows = members.filter(({ name }) => isMisread(name)).map(({ row }) => row)
+  if (rows.length === 0) return
+  const advice = encoding
+    ? 'The file seems to be UTF-8, so leave -encoding out.'
+    : 'The file was saved like that, so export it again, or correct those names.'
+  throw new Refusal(
+    409,
+    'garbledNames',
+    `nothing is imported from ${printable(file)}: names are garbled, as "Ã¼" for "ü", first in row ${rows[0]}. ${advice}`,
+  )
+}
+
 export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
@@ -103,6 +117,7 @@ export async function readFile(sql: Sql, asked: Asked, today: string): Promise<R
   try {
     const { list, layout } = readWithStatuses(sheet, setup, today)
     const { members, columns } = list
+    requireUngarbled(members, asked)
     const isUnknown = asked.usesRemembered && !columns.some(({ choice }) => choice.remembered)
     const hasMarkDoubt = findMarkDoubt(list.remarks) !== undefined
     const questioned = columns.filter(

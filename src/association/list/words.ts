@@ -125,7 +125,7 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
   house: [
     postal('(?:house|haus|hs|huis|gatu)(?:number|nummer|no|nr)'),
     postal('(?:numero|no?)(?:rue|voie|calle)'),
-    postal('(?:house|haus|huis)(?:number|nummer|no|nr)(?:addition|suffix|zusatz|toevoeging)|toevoeging'),
+    postal('(?:house|haus|huis)(?:number|nummern?|no|nr)(?:addition|suffix|zusatz|toevoeging)|toevoeging'),
   ],
   postcode: [
     postal(

@@ -140,7 +140,10 @@ function questionOf(column: ColumnReading, file: ReadFile): string {
   if (doubt === 'values') {
     const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
     const ofEmpty = unknown.some(({ word }) => word === '') ? ' Write empty for an empty cell.' : ''
-    return `has values whose meaning is a guess: ${meaningsOf(unknown)}. -votes, -no-vote and -left say what a value means.${ofEmpty}`
+    const ofComma = unknown.some(({ word }) => word.includes(','))
+      ? ' Put a backslash before a comma in a value.'
+      : ''
+    return `has values whose meaning is a guess: ${meaningsOf(unknown)}. -votes, -no-vote and -left say what a value means.${ofEmpty}${ofComma}`
   }
   const cell = dates?.example?.cell ?? ''
   const readings = dateOrders.flatMap((order) => {

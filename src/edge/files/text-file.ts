@@ -91,9 +91,23 @@ export function isEncoding(label: string): boolean {
   }
 }
 
+/** The encodings in which spreadsheets save CSV, and where. The page offers these. */
+const regions = {
+  'Windows-1252': 'Western Europe',
+  'Windows-1250': 'Central Europe',
+  'Windows-1251': 'Cyrillic',
+  'Windows-1253': 'Greek',
+  'Windows-1254': 'Turkish',
+  'Windows-1257': 'the Baltic',
+  Macintosh: 'a Mac',
+}
+
+export const usualEncodings = Object.keys(regions)
+
 /** For the commands that have the flag. */
-export const encodingAdvice =
-  'name its encoding: -encoding windows-1252 for Western Europe, or windows-1250 for Central Europe'
+export const encodingAdvice = `name its encoding: -encoding ${Object.entries(regions)
+  .map(([name, region]) => `${name.toLowerCase()} for ${region}`)
+  .join(', ')}`
 
 const withPlainEnds = (text: string): string => text.replace(/^\ufeff+/, '').replace(/\r\n?/g, '\n')
 

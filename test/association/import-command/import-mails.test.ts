@@ -77,3 +77,26 @@ test('a command goes on despite a doubt about names, which organisers see withou
   assert.equal((await noticeAfter(`${shares}\nKai Roos,1/8`, 'importChanged')).names, 'Ida Roos, Jan Roos')
   assert.doesNotMatch(await mails(), /An import/)
 })
+
+const importText = async (text: string, ...flags: string[]) => {
+  await writeFile(join(folder, 'other.csv'), text)
+  const { code, stdout, stderr } = await club.run('import', join(folder, 'other.csv'), '-add', ...flags)
+  return { code, said: stdout + stderr }
+}
+const storedLike = (name: string) => club.db.sql`select from membership_member where fullname like ${name}`
+
+test('garbled names are not imported, and the command says why', async () => {
+  const { code, said } = await importText('Name\nGünter Groß', '-encoding', 'windows-1252')
+  assert.match(said, /names are garbled.*row 2.*leave -encoding out/)
+  assert.deepEqual([code, (await storedLike('G%nter%')).length], [1, 0])
+})
+
+test('a status with a comma can be answered, and a house number keeps its addition', async () => {
+  const list =
+    'Name;Status;Straße;Hausnummer;Hausnummernzusatz\nKai Kern;Pending (new, unpaid);Lindenweg;12;b\nLea Lux;active;Am See;1;'
+  assert.match((await importText(list)).said, /Put a backslash before a comma/)
+  assert.equal((await importText(list, '-no-vote', String.raw`Pending (new\, unpaid)`)).code, 0)
+  const { members } = await club.ok('GET', '/members')
+  const { id } = members.find(({ name }) => name === 'Kai Kern')
+  assert.match(JSON.stringify(await club.ok('GET', `/members/${id}`)), /Lindenweg 12 b/)
+})

@@ -1,18 +1,7 @@
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
-import { decodeText } from '../../../../edge/files/text-file.ts'
+import { decodeText, usualEncodings } from '../../../../edge/files/text-file.ts'
 import { t } from './texts.ts'
-
-/** In which spreadsheets save CSV: Western and Central Europe, Cyrillic, Greek, Turkish, the Baltic, and a Mac. */
-const encodings = [
-  'Windows-1252',
-  'Windows-1250',
-  'Windows-1251',
-  'Windows-1253',
-  'Windows-1254',
-  'Windows-1257',
-  'Macintosh',
-]
 
 /** One word for each letter beyond ASCII, so that readings which differ also look different. */
 function sampleOf(text: string): string {
@@ -26,7 +15,7 @@ type Reading = Readonly<{ encoding: string; sample: string }>
 /** Of encodings that read the file alike, only the first is offered. */
 function readingsOf(bytes: Uint8Array): Reading[] {
   const readings = new Map<string, Reading>()
-  for (const encoding of encodings)
+  for (const encoding of usualEncodings)
     try {
       const text = decodeText(bytes, { maxBytes: bytes.length, encoding })
       // Where an encoding has no letter, it gives a control character.

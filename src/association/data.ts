@@ -163,6 +163,8 @@ export type OrganiserData = Readonly<{
   /** The account that is bound to them, under the name that it last had. */
   signsInAs: string | null
   sessions: number
+  /** What the mail server said, if it has refused the last mail to their address. */
+  mailRefusal: string | null
   role: OrganiserRole
   group: number | null
 }>

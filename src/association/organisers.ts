@@ -49,6 +49,9 @@ export async function newMailedLink(sql: ISql, id: number, address: string): Pro
 }
 
 export async function storeAddress(tx: ISql, name: string, email: string | null): Promise<void> {
+  await tx`
+    update plenum.post set refusal = null
+    where organiser_id = (select id from plenum.organiser where name = ${name} and email is distinct from ${email})`
   await tx`update plenum.organiser set email = ${email} where name = ${name}`
 }
 
@@ -125,7 +128,8 @@ export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
     select o.id, o.name, o.email, o.account, o.role, o.group_id "group",
       (select shown_as from plenum.identity where organiser_id = o.id) "signsInAs",
-      (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions
+      (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions,
+      (select case when due_at is null then refusal end from plenum.post where organiser_id = o.id order by id desc limit 1) "mailRefusal"
     from plenum.organiser o order by o.id`
 }
 

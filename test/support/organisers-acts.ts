@@ -163,6 +163,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'POST /organisers/:organiser/mail': withNewestOrganiser('POST', '/mail'),
   'PUT /organisers/:organiser/role': withNewestOrganiser('PUT', '/role', { role: 'organiser' }),
   'PUT /organisers/:organiser/account': withNewestOrganiser('PUT', '/account', { account: 'hers' }),
+  'PUT /organisers/:organiser/address': withNewestOrganiser('PUT', '/address', { email: 'hers@example.org' }),
   'DELETE /organisers/:organiser': withNewestOrganiser('DELETE', ''),
   'DELETE /meetings/:meeting/rewording': (scene) => api(scene, 'DELETE', '/rewording'),
   'PUT /upkeep/deleted': ({ club }) => club.call('PUT', '/upkeep/deleted', { place: 'local' }),

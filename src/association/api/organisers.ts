@@ -91,6 +91,18 @@ export const organiserRoutes = [
   }),
   route({
     method: 'PUT',
+    path: '/organisers/:organiser/address',
+    summary: "Corrects an organiser's e-mail address.",
+    allows: ['administrator'],
+    log: 'organiserAddressCorrected',
+    body: v.object({ email: Address }),
+    handle: ({ transaction, params, body }) =>
+      transaction(
+        async (tx) => await storeAddress(tx, await lockOrganiser(tx, params.organiser), body.email),
+      ),
+  }),
+  route({
+    method: 'PUT',
     path: '/organisers/:organiser/role',
     summary: "Changes an organiser's role.",
     allows: ['administrator'],

@@ -21,7 +21,7 @@ import { seatLimits } from '../members/seat-data.ts'
 import { seatListPage, seatListPolicy } from '../members/seat-list.ts'
 import { readSeats, requireGroup, storeSeats } from '../members/seats.ts'
 import { lockRoll } from '../roll.ts'
-import { noGroup, noMember, notAllowed, Refusal } from '../refusal.ts'
+import { noGroup, notAllowed, Refusal } from '../refusal.ts'
 import { route } from './route.ts'
 import { BaseField, changesTo, mergeSave } from './saves.ts'
 
@@ -109,7 +109,8 @@ export const seatRoutes = [
         applySave({ seats: stored }, body)
         const seats = body.seats.map((change) => {
           const seat = stored.find(({ member }) => member === change.member)
-          if (change.base && !change.joins && !seat) throw noMember()
+          if (change.base && !change.joins && !seat)
+            throw new Refusal(404, 'noSeat', 'this member is not in the group')
           return mergeSave(SeatFields, seat ?? {}, change)
         })
         const meetings = new Set([...seats.map(({ electedIn }) => electedIn), body.after?.meeting])

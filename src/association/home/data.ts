@@ -53,6 +53,7 @@ const kinds = {
   importGuessed: { place: 'members', isAboutMembers: true },
   importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
   twins: { place: 'members', isAboutMembers: true },
+  organiserRefused: { place: 'settings' },
   organiserLeft: { place: 'settings' },
   activity: { place: 'activity' },
   reworded: { place: 'meeting/ID' },

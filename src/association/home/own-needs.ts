@@ -17,6 +17,7 @@ import { findNeeds } from './needs.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { findLettersDue } from './letters.ts'
 import { listRecentMinutes, readMinutesMailing } from '../../secretariat/minutes-mail.ts'
+import { listOrganisers } from '../organisers.ts'
 
 /** The oldest weighty act of somebody else that this organiser has not ticked off. */
 async function findUnseenAct(sql: ISql, { id, name, group }: Organiser): Promise<Need[]> {
@@ -91,6 +92,9 @@ export async function findNeedsOf(
     ...(await findTwinNeeds(deps.sql)),
     ...(await findNewBoard(deps.sql)),
     ...(await findLeftOrganiser(deps.sql)),
+    ...(await listOrganisers(deps.sql))
+      .filter(({ mailRefusal }) => mailRefusal !== null)
+      .map(({ name }): Need => ({ kind: 'organiserRefused', values: { name } })),
   ]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>

@@ -63,6 +63,7 @@ const repeatedActs = new Set<Act>([
   'groupChanged',
   'roleChanged',
   'organiserAccountChanged',
+  'organiserAddressCorrected',
   'meetingChanged',
   'planChanged',
   'wordingChanged',

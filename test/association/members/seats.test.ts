@@ -59,6 +59,7 @@ test('bad seats are refused, and nothing is stored', async () => {
     [{ seats: [{ member: ada, office: 'x'.repeat(201) }] }, 400, /office/],
     [{ seats: [{ member: ada }], leaving: [ada] }, 400, /seats/],
     [{ seats: [{ member: ada }, { member: 9999 }] }, 404, /noMember/],
+    [{ seats: [{ member: ada, office: 'Chair', base: {} }] }, 404, /noSeat/],
     [{ seats: [{ member: ada, electedIn: 9999 }] }, 404, /no meeting 9999/],
     [{ seats: [{ member: ada }], after: { meeting: 9999, winners: [] } }, 404, /no meeting 9999/],
   ] as const) {

@@ -90,6 +90,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   backups: 'organiser/starting#keep-a-backup',
   offsite: 'organiser/starting#keep-a-backup',
   noCopy: 'organiser/starting#keep-a-backup',
+  organiserRefused: 'organiser/starting#share-the-work',
   organiserLeft: 'organiser/starting#share-the-work',
   noAddress: 'organiser/starting#share-the-work',
 }

@@ -44,6 +44,23 @@ function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element
   )
 }
 
+type AddressProps = { organiser: OrganiserData; onSaved: (email: string) => Promise<void> }
+
+function CorrectAddress({
+  organiser: { id, name, email: stored, mailRefusal },
+  onSaved,
+}: AddressProps): JSX.Element {
+  const [email, setEmail] = useState(stored ?? '')
+  const save = (): Promise<void> =>
+    call('PUT', `/organisers/${id}/address`, { email }).then(() => onSaved(email))
+  return (
+    <Asking label={t('organisers.correct')} title={name} yes={t('save')} isHarmless onYes={save}>
+      <p lang="en">{mailRefusal}</p>
+      <AddressField label={t('organisers.address')} value={email} onInput={setEmail} />
+    </Asking>
+  )
+}
+
 export function Organisers({
   association,
   onChange,
@@ -107,6 +124,7 @@ export function Organisers({
                 {one.account && `${one.account} · `}
                 {t('organisers.sessions', { n: one.sessions })}
               </span>
+              {one.mailRefusal !== null && <b> · {t('organisers.refused')}</b>}
             </p>
             <div class="row">
               {one.id !== own && (
@@ -116,6 +134,17 @@ export function Organisers({
                   chosen={one}
                   onChoose={(choice) =>
                     changing.run(() => call('PUT', `/organisers/${one.id}/role`, choice).then(reload))
+                  }
+                />
+              )}
+              {one.mailRefusal !== null && (
+                <CorrectAddress
+                  organiser={one}
+                  // Whoever is signed in has a link that works.
+                  onSaved={(email) =>
+                    one.sessions === 0 && canMail(email)
+                      ? replace({ ...one, email })
+                      : onChange().then(reload)
                   }
                 />
               )}

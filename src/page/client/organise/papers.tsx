@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { maxPaperMegabytes, type MeetingData } from '../../../association/data.ts'
 import { AskDialog } from '../kit/dialog.tsx'
-import { addressOf, call, inNewTab, Refused, useAction } from './api.ts'
+import { addressOf, call, explain, inNewTab, Refused, useAction } from './api.ts'
 import { Asking, Fault } from './controls.tsx'
 import { t } from './texts.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
@@ -82,10 +82,13 @@ export function Papers({
   const action = useAction()
   const path = `/meetings/${meeting.id}/papers` as const
   const add = async (files: readonly File[], item = ''): Promise<void> => {
-    for (const file of files) {
-      await addPaper(meeting.id, file, item)
-      await onChange()
-    }
+    const faults: string[] = []
+    for (const file of files)
+      await addPaper(meeting.id, file, item).then(onChange, (error: unknown) => {
+        const fault = explain(error)
+        faults.push(fault.includes(file.name) ? fault : `${file.name}: ${fault}`)
+      })
+    if (faults.length > 0) throw new Refused('worded', {}, faults.join(' '))
   }
   const change = (sent: Promise<void>): Promise<void> => sent.finally(() => void onChange())
   return (

@@ -33,7 +33,10 @@ test('forms of seats keep what a colleague has saved', { skip: noChromium }, asy
     await press(button(page, 'Change: Bo'))
     await save({ leaving: [ids.Bo] })
     await press(button(page, 'Save'))
-    await page.getByText('This member is no longer there.').or(button(page, 'Change: Bo')).waitFor()
+    await page
+      .getByText('Somebody has just taken this member out of the group.')
+      .or(button(page, 'Change: Bo'))
+      .waitFor()
     assert.deepEqual(await seats(), [])
   })
 

@@ -167,7 +167,7 @@ export const boundaries = [
       'meeting/parts/agenda/{joint-words,tree}.ts',
       'meeting/parts/agenda/standing/{adopting,amended,change,comparison,data,edits,numbers,paragraphs,passages}.ts',
       'meeting/parts/agenda/standing/{names,relations,remembered,same-paragraph,titles,unpacked,wording,work-in}.ts',
-      'meeting/voting/{ancestors,chosen-terms,item-terms,usual-ballot}.ts',
+      'meeting/voting/{ancestors,chosen-terms,draft-terms,item-terms,usual-ballot}.ts',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,declaration,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{answer-roles,item-kinds,motion-majorities,reason-words,seats,uncontested,usual-rules,words}.ts',

@@ -3,7 +3,9 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { houseRules } from '../../support/assembly.ts'
+import { withBase } from '../../../src/hub/base-stamps.ts'
+import { stampedTerms } from '../../../src/meeting/voting/draft-terms.ts'
+import { ask, houseRules } from '../../support/assembly.ts'
 import { openAssociation } from '../../support/association.ts'
 import { launchChromium, noChromium } from '../../support/browser.ts'
 import { confirm } from '../../support/desk-page.ts'
@@ -94,6 +96,87 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
       club.db
         .sql`select from plenum.item where meeting_id = ${id} and title = 'Fees' and text = 'The fee is 100.'`
     await until('the text is back', async () => (await stored()).count === 1)
+  })
+
+  test('different terms of a vote are both kept, and a conflict shows the term that differs', async (t) => {
+    const { id, chair } = await meetingAt(club, ada, 'pending')
+    await give(chair, { type: 'item', title: 'Auditors', kind: 'election' })
+    const page = await open(t, `meeting/${id}/prepare`)
+    const stored = async () =>
+      (await club.db.sql`select draft from plenum.item where meeting_id = ${id} and id = 2`)[0].draft
+    async function saveBeside(title: string, seats: number): Promise<void> {
+      const draft = { question: '', kind: 'election', answers: [], election: { method: 'limited', seats } }
+      await give(chair, { type: 'item', item: 2, title, draft })
+      await page.getByText(title).first().waitFor()
+      await pressEach(page, 'Save the item')
+    }
+    await pressEach(page, '2 Auditors')
+    await page.getByLabel('Time to vote').selectOption('5')
+    await saveBeside('Our auditors', 2)
+    await until('both are stored', async () => (await stored()).minutes === 5)
+    assert.equal((await stored()).election.seats, 2)
+
+    await pressEach(page, '2 Our auditors')
+    await page.getByLabel('Seats').selectOption('3')
+    await saveBeside('New auditors', 4)
+    const fields = await theirVersion(page)
+    assert.deepEqual(
+      fields.map(([label, words]) => [label, words.split('\n')[0]]),
+      [['How a ballot is marked', 'Seats: 4']],
+    )
+    await lookAt(page, 'conflict-terms')
+    await confirm(page, 'Replace it')
+    await until('hers are stored', async () => (await stored()).election.seats === 3)
+  })
+
+  test('the server refuses terms over a colleague’s that the sender has not seen', async () => {
+    const { chair } = await meetingAt(club, ada, 'pending')
+    await give(chair, { type: 'item', title: 'Fee', kind: 'motion', draft: { question: 'Theirs?' } })
+    const save = (seen: string) => {
+      const terms = stampedTerms({ question: seen })
+      return ask(chair, {
+        type: 'item',
+        item: 2,
+        draft: { question: 'Mine?' },
+        base: withBase(terms, terms).base,
+      })
+    }
+    assert.match(await save(''), /Somebody else has changed/)
+    assert.equal(await save('Theirs?'), 'done')
+  })
+
+  const pdf = (name: string, start = '%PDF-') => ({
+    name,
+    mimeType: 'application/pdf',
+    buffer: Buffer.from(`${start}1.4 ${name}`),
+  })
+
+  test('club rules that a colleague has stored are shown first, also after a look at another tab', async (t) => {
+    const page = await open(t, 'settings')
+    await page
+      .locator('section', { hasText: 'Club rules' })
+      .locator('input[type=file]')
+      .first()
+      .setInputFiles(pdf('mine.pdf'))
+    await page.locator('input[type=date]').fill('2020-01-01')
+    await club.ok('PUT', '/club-rules?name=theirs.pdf&day=2021-02-02', pdf('theirs.pdf').buffer)
+    await page.evaluate(`document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))`)
+    await page.locator('a[href*="club-rules.pdf"]').waitFor()
+    await page.locator('input[type=date]').press('Enter')
+    assert.match((await theirVersion(page))[0][1], /theirs\.pdf/)
+  })
+
+  test('papers after a refused file are added', async (t) => {
+    const id = await club.schedule(ada)
+    const page = await open(t, `meeting/${id}/papers`)
+    await page
+      .locator('input[type=file]')
+      .setInputFiles([pdf('one.pdf'), pdf('fake.pdf', 'text'), pdf('budget.pdf')])
+    await page.getByText('fake.pdf is not a PDF file').waitFor()
+    assert.deepEqual(
+      (await club.ok('GET', `/meetings/${id}`)).papers.map(({ name }) => name),
+      ['one.pdf', 'budget.pdf'],
+    )
   })
 
   test('a postal count that a colleague has entered meanwhile is shown before it is replaced', async (t) => {

@@ -61,7 +61,7 @@ import { isGuest, nameIn } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
 import { notingLateChanges, withActs } from './acts.ts'
-import { deskItems, deskNews, mayChangeTerms } from './desk-data.ts'
+import { deskItems, deskNews, mayChangeTerms, termsAtDesk } from './desk-data.ts'
 import { votedOn, withResults } from './results.ts'
 import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
@@ -118,6 +118,10 @@ function patchItem(
   if (isRejection(after)) return after
   const item = itemOf(after, id)
   if (known && erasesUnseen(patch, known, base)) return refuse('textChanged')
+  if (known && item && base && patch.draft !== undefined) {
+    const saved = termsAtDesk({ ...assembly, parts: { ...assembly.parts, agenda: after } }, item)
+    if (erasesUnseen(saved, termsAtDesk(assembly, known), base)) return refuse('textChanged')
+  }
   const lines: SystemLine[] = []
   // Planning before the opening is not recorded.
   if (known && item && isFixed && !known.proposed) {

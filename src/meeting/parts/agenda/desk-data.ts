@@ -3,6 +3,7 @@
 import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { DeskData, ItemNews, MoverNews } from './data.ts'
+import { stampedTerms } from '../../voting/draft-terms.ts'
 import { draftFor, storedMajority, type TermsSetting } from '../../voting/item-terms.ts'
 import { isEntitled } from '../../voting/roll.ts'
 import { deskData } from './items.ts'
@@ -25,6 +26,12 @@ function deskDraft(assembly: Prepared, item: Item): Pick<DeskData & ItemNews, 'd
   const stored = storedMajority(assembly.parts.agenda, item)
   const isGuessed = item.kind !== 'election' && Boolean(terms['majority']) && terms['majority'] !== stored
   return { draft: terms, ...(isGuessed && { storedMajority: stored }) }
+}
+
+/** An item's terms as a desk's form has them, which is without a majority that only the title suggests. */
+export function termsAtDesk(assembly: Prepared, item: Item): ReturnType<typeof stampedTerms> {
+  const { draft, storedMajority: majority = draft?.['majority'] } = deskDraft(assembly, item)
+  return stampedTerms(draft ? { ...draft, majority } : null)
 }
 
 const moverNews = ({ roll }: WithRoll, { proposed, by }: Item): MoverNews | undefined =>

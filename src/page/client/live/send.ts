@@ -30,8 +30,10 @@ export function useSend(state: State, onStored: () => void, onRefused?: () => vo
   useEffect(() => {
     if (!awaited || pendingIn(client.state).some((id) => awaited.includes(id))) return
     waitFor(null)
-    if (client.state.refusals.some(({ key }) => awaited.includes(key))) onRefused?.()
-    else onStored()
+    if (client.state.refusals.some(({ key }) => awaited.includes(key))) return onRefused?.()
+    // It would seem to be the answer to this save.
+    for (const { key, code } of client.state.refusals) if (code === 'textChanged') client.dismissRefusal(key)
+    onStored()
   }, [awaited, state.queue, state.refusals])
   const sendAs: Sender['sendAs'] = (ids, commands) => {
     for (const { key, command } of state.refusals)

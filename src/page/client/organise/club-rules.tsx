@@ -57,6 +57,7 @@ export function ClubRules(): JSX.Element | null {
           />
           {rules && (
             <Asking
+              key={rules.id}
               label={t('remove')}
               title={t('remove.title', { name: rules.name })}
               yes={t('remove')}
@@ -77,10 +78,12 @@ type FormProps = { file: File; rules: RulesFile; onDone: () => Promise<void> }
 
 function DateForm({ file, rules, onDone }: FormProps): JSX.Element {
   const [day, setDay] = useState('')
+  // The page loads the rules anew when its tab returns, and a colleague's file must not count as seen.
+  const [seen] = useState(rules)
   const store = async (): Promise<void> => {
     requirePaperSize(file)
     const next = { name: file.name.slice(-200), day }
-    await replaceRules(rules, next, (base) =>
+    await replaceRules(seen, next, (base) =>
       call('PUT', `/club-rules?${new URLSearchParams({ ...next, base }).toString()}`, file),
     )
     await onDone()

@@ -54,6 +54,9 @@ export const fieldsToSend = <Fields extends FormFields>({
   ...changedFields(seen, values, together),
 })
 
+/** The person has gone back to their form. `stored` has the fields that they were asked about. */
+class Declined extends Refused {}
+
 async function sendOrAsk<Fields extends FormFields, Answer>(
   saving: Saving<Fields, Answer>,
   replaced: FormFields,
@@ -67,7 +70,7 @@ async function sendOrAsk<Fields extends FormFields, Answer>(
     const described = describe({ ...values, ...seen, ...theirs })
     if (await mayReplace(Object.keys(error.stored).map((field: keyof Fields) => described[field])))
       return await sendOrAsk(saving, theirs)
-    throw new Refused('worded', {}, conflictText('unsaved'))
+    throw new Declined('worded', {}, conflictText('unsaved'), error.stored)
   }
 }
 
@@ -83,7 +86,10 @@ export async function saveChanges<Fields extends FormFields, Answer>(
     return answer
   } catch (error) {
     const isUnsure = error instanceof Refused && ['worded', 'unreachable', 'failed'].includes(error.code)
-    if (isUnsure) for (const field of sent) doubted.add(field)
+    // A list that nobody has contested can still be changed by what it adds and removes.
+    const merges = (field: string): boolean =>
+      error instanceof Declined && Array.isArray(saving.values[field]) && !(field in (error.stored ?? {}))
+    if (isUnsure) for (const field of sent) if (!merges(field)) doubted.add(field)
     throw error
   }
 }

@@ -6,7 +6,6 @@ import { BoxAhead } from '../box-ahead.tsx'
 import { Changes, MarkedWhole } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Item, takesSubItems } from '../../live/assembly/items.ts'
-import type { ItemPatch } from '../../live/assembly/protocol.ts'
 import { proposedTerms } from '../terms/contested.ts'
 import { TermsForm } from '../terms/terms-form.tsx'
 import { termsOf, termsSettingOf } from '../terms/terms.ts'
@@ -19,8 +18,6 @@ import { Pills, TextField } from '../rules/fields.tsx'
 import { hasVote, kinds } from './kinds.ts'
 import { Panel, type PanelProps } from './panel.tsx'
 import { t } from '../rules/texts.ts'
-import { reconcile } from '../../kit/reconcile.tsx'
-import { withBase } from '../../../../hub/base-stamps.ts'
 import { t as ofDesk } from '../terms/texts.ts'
 import { SubItemList } from '../../proceedings/items.tsx'
 import { ParentField, RelationField, SubItemForm } from './sub-item-form.tsx'
@@ -36,13 +33,12 @@ import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { nameIn } from '../../live/assembly/names.ts'
 import { stateChange, titleAfterEdit } from './item-changes.ts'
-import { describeItem } from './their-item.ts'
+import { type Changed, reconcileItem } from './reconcile-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
 import { RecommendationFields } from './recommendation.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
 
 type ItemProps = PanelProps & { item: Item }
-type Changed = Pick<ItemPatch, keyof ReturnType<typeof describeItem>>
 type ItemFields = Changed & { candidacies: readonly Candidacy[]; isRewritten: boolean }
 
 const isSame = (one: Candidate, other: Candidate): boolean =>
@@ -212,18 +208,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const store = async (): Promise<void> => {
-    const merged = await reconcile(form.seen, changed, known, describeItem(known, state))
+    const merged = await reconcileItem(changed, { seen: form.seen, known, item }, state)
     if (!merged) return
-    // The desk is sent a draft with the terms that it inherits, so its stamp would not be that of the stored one.
-    const { draft: ownTerms, ...stamped } = merged
     send(
       ...(kind === 'motion' ? keepingRelations(state, known) : []),
-      {
-        type: 'item',
-        item: id,
-        ...withBase(stamped, known),
-        ...(ownTerms !== undefined && { draft: ownTerms }),
-      },
+      { type: 'item', item: id, ...merged },
       ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
     )
   }

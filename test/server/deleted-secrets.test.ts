@@ -7,10 +7,12 @@ import { gunzipSync } from 'node:zlib'
 import { localOptions } from '../../src/db/local/address.ts'
 import { findCluster, launch } from '../../src/db/local/cluster.ts'
 import { openPool } from '../../src/db/pool.ts'
+import { applyMigrations } from '../../src/db/schema.ts'
+import { doors } from '../../src/doors.ts'
 import { listShelved } from '../../src/server/backup-shelf.ts'
 import { signedMinutes } from '../support/advance.ts'
 import { ask } from '../support/assembly.ts'
-import { Association, openAssociation } from '../support/association.ts'
+import { Association, createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import { makeElection } from '../support/election.ts'
 import { makeLongVote } from '../support/long-vote.ts'
@@ -18,6 +20,7 @@ import { enterPost, totals } from '../support/postal.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { restore } from '../support/restore.ts'
 import { startSecretBallot } from '../support/secret-ballot-meeting.ts'
+import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { signingFlags } from '../releases/evening.ts'
 
@@ -216,4 +219,40 @@ test("the restore of a backup from a meeting's ballot aborts it, and the minutes
   const { text } = await signedMinutes(vote)
   assert.doesNotMatch(text, /An officer stopped/)
   assert.match(text, /The secret ballot on “Discharge the board\?” has no result. The server was restored/)
+})
+
+test("an upgrade removes the statistics of secret columns, and has earlier votes' tables rewritten", async (t) => {
+  const db = await createEmptyDatabase()
+  t.after(() => db.drop())
+  const migrations = doors.map(({ schema }) => schema.migrations)
+  await db.sql.begin((tx) => applyMigrations(tx, migrations, { upTo: 179 }))
+  const key = 'the key of an earlier vote'
+  await db.sql`
+    insert into plenum.election (meeting_id, stage, tellers, threshold, server_key)
+    select generate_series(1, 2), 'done', 0, 0, ${key}::text`
+  await db.sql`insert into plenum.secret_period (vote_id, since, until) values (1, now(), now())`
+  await db.sql`analyze plenum.election`
+  await db.sql`update plenum.election set server_key = null where meeting_id = 1`
+  await db.sql`delete from plenum.election`
+  async function filesWithKey(): Promise<string[]> {
+    await db.sql`checkpoint`
+    const found = await db.sql`
+      select name from unnest(array['pg_statistic', 'plenum.election']) name
+      where position(convert_to(${key}::text, 'UTF8') in pg_read_binary_file(pg_relation_filepath(name))) > 0`
+    return found.map(({ name }) => name)
+  }
+  assert.deepEqual(await filesWithKey(), ['pg_statistic', 'plenum.election'])
+
+  assert.equal((await runPlenum(['init', '-dburl', db.url])).code, 0)
+  const upgraded = await startPlenum({ database: db.url, poll: 0.1 })
+  t.after(() => upgraded.kill())
+  await until(
+    'nothing is owed',
+    async () => (await db.sql`select from plenum.owed_rewrite`).length === 0,
+    60_000,
+  )
+  assert.deepEqual(await filesWithKey(), [])
+  await db.sql`insert into plenum.election (meeting_id, stage, tellers, threshold, server_key) values (3, 'voting', 0, 0, ${key})`
+  await db.sql`analyze plenum.election`
+  assert.equal((await db.sql`select from pg_stats where attname = 'server_key'`).length, 0)
 })

@@ -21,10 +21,17 @@ export const directionMarks = '[\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2
 const everyDirectionMark = new RegExp(directionMarks, 'g')
 
 /**
- * Removes direction marks from names, questions and answers in system lines, where they could reverse the neighbouring
+ * Removes direction marks from names and the agenda's texts, where they could reverse figures or the neighbouring
  * text. Letters keep their inherent direction.
  */
 export const withoutDirections = (text: string): string => text.replace(everyDirectionMark, '')
+
+/** Plain data, with no direction mark in any of its texts. */
+export function withoutDirectionsIn<Data>(data: Data): Data {
+  const text = JSON.stringify(data)
+  const without = withoutDirections(text)
+  return without === text ? data : (JSON.parse(without) as Data)
+}
 
 /**
  * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes

@@ -104,6 +104,7 @@ export {
   advanceTermsText,
   advanceUntil,
   outdatedAdvance,
+  proxyCaveatText,
   type AskedItem,
   hasAdvanceIncidents,
   readAskedItems,

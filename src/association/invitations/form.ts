@@ -17,6 +17,7 @@ import { questionsTable } from './form-questions.ts'
 import type { Holder } from './list.ts'
 import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
 import { blank, nameAndNumber, paragraphs } from './paper-parts.ts'
+import { proxyCaveat } from './passages.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{
@@ -67,7 +68,7 @@ export function votingForm(notice: Notice, form: Form, voter: Holder, t: Invitat
   const hints = [
     f('due', { when: lastMomentText(notice, t, until) }),
     ...earlyEndOf(notice, t),
-    ...(advance ? [advanceTermsText(advance, t.language)] : []),
+    ...(advance ? [advanceTermsText(advance, proxyCaveat(notice, t.language), t.language)] : []),
   ]
   return markup`<article><header dir="auto">${notice.association}</header><h2>${f(advance ? 'title.advance' : 'title')}</h2>
 <div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place, f('version', { version })] : [notice.title, f('version', { version })])}</div>

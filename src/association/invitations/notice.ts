@@ -28,6 +28,7 @@ import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
 import { lastMoment } from '../../secretariat/last-moment.ts'
 import { clockIn, readZone, shortNameOf, utc, type Zone } from '../../secretariat/zone.ts'
+import { withoutDirectionsIn } from '../../hub/text.ts'
 
 export const textsIn = catalogue('invitations', english)
 export type InvitationTexts = Texts<typeof english>
@@ -102,6 +103,8 @@ export type Notice = Readonly<{
   vote: LongVote | null
   /** The end of the votes in advance, while a meeting takes them. */
   advanceUntil: string | null
+  /** The rules that say whether the holder of a proxy cancels such a vote. */
+  advanceRules: Pick<Rules, 'advance' | 'mandates'> | null
 }>
 
 export const knownLanguage = (stored: string): Language => languages.find((one) => one === stored) ?? 'en'
@@ -118,7 +121,7 @@ async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promi
 
 type NoticeRow = Omit<
   Notice,
-  'motionDays' | 'proxies' | 'advanceUntil' | 'vote' | 'sender' | 'returnTo' | 'zone'
+  'motionDays' | 'proxies' | 'advanceUntil' | 'advanceRules' | 'vote' | 'sender' | 'returnTo' | 'zone'
 > & {
   zone: string
   postalAddress: string
@@ -180,12 +183,15 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
   return {
     ...told,
     ...addressesIn(row),
+    agenda: withoutDirectionsIn(told.agenda),
+    wording: withoutDirectionsIn(told.wording),
     vote: longVoteIn(row),
     start: new Date(told.start),
     zone: await readZone(sql, told.zone),
     language: knownLanguage(told.language),
     motionDays: rules?.motionDays ?? null,
     proxies: rules?.mandates.allowed ? rules.mandates : null,
+    advanceRules: rules?.advance ? { advance: rules.advance, mandates: rules.mandates } : null,
     advanceUntil: rules?.advance ? await readAdvanceEnd(sql, id, rules.advance.days) : null,
   }
 }

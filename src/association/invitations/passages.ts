@@ -12,6 +12,7 @@ import {
   participationTextsIn,
   postTextsIn,
 } from './notice.ts'
+import { proxyCaveatText } from '../../meeting/api.ts'
 
 /** Why somebody is written to. The last three are those of a long vote. */
 export type Occasion = 'invitation' | 'reminder' | 'change' | 'minutes' | 'opening' | 'extension' | 'added'
@@ -112,6 +113,10 @@ export const advanceOffer = (
   notice.advanceUntil && hasVote
     ? formTextsIn(t.language)('offer', { when: lastMomentText(notice, t, notice.advanceUntil) })
     : ''
+
+/** Says that the holder of a proxy can cancel a vote in advance; '' if they cannot. */
+export const proxyCaveat = ({ advanceRules }: Notice, language: string): string =>
+  advanceRules ? proxyCaveatText(advanceRules, language) : ''
 
 /** Who may hold a proxy, and how many. */
 export function proxyLimits({ proxies }: Notice, t: InvitationTexts): string {

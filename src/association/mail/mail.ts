@@ -38,6 +38,7 @@ import {
 import { apologyLabel, proxyLabel, readAbsence } from '../invitations/absence.ts'
 import { readQuestionNotes } from '../invitations/question-notes.ts'
 import { hasNewestMinutes } from '../../secretariat/minutes-mail.ts'
+import { readOwnVote } from '../invitations/own-vote.ts'
 
 export type Mail = Readonly<{
   /** The name that is shown as the sender. */
@@ -228,6 +229,18 @@ function subjectOf(
     : p('subject', { ...about, occasion: 'incident' })
 }
 
+/** What a member is told whose link was replaced after it had reached them; null for anybody else. */
+async function newLinkNote(sql: ISql, { id, language }: Notice, holder: Holder): Promise<string | null> {
+  const [replaced] = await sql<{ wasDelivered: boolean }[]>`
+    select exists (select from plenum.delivery where meeting_id = ${id} and member_id = ${holder.id} and sent_at < done_at) "wasDelivered"
+    from plenum.link_log where meeting_id = ${id} and member_id = ${holder.id} and action = 'replaced' order by done_at desc limit 1`
+  if (!replaced) return null
+  const { hasVoted, outdated } = await readOwnVote(sql, id, holder.id)
+  return replaced.wasDelivered || hasVoted
+    ? postTextsIn(language)('newLink', { hasVoted: String(hasVoted && !outdated) })
+    : null
+}
+
 export async function mailTo(
   sql: ISql,
   notice: Notice,
@@ -237,11 +250,14 @@ export async function mailTo(
 ): Promise<Mail> {
   const { association, language, vote, wording } = notice
   const t = textsIn(language)
+  const newLink = occasion === 'invitation' ? await newLinkNote(sql, notice, holder) : null
   const body =
     occasion === 'minutes'
       ? await minutesBody(sql, notice, holder, base)
       : [
-          ...openingOf(notice, holder, occasion, t),
+          ...(newLink
+            ? [t('notice.greeting', { name: holder.name }), newLink]
+            : openingOf(notice, holder, occasion, t)),
           ...(vote
             ? await voteBody(sql, notice, holder, occasion, base)
             : await meetingBody(sql, notice, holder, occasion, base)),
@@ -250,7 +266,10 @@ export async function mailTo(
           signatureOf(notice),
         ]
   const to = { name: holder.name, address: holder.email ?? '' }
-  return { from: association, to, subject: subjectOf(notice, holder, occasion, t), language, body }
+  const subject = newLink
+    ? postTextsIn(language)('newLink.subject', { title: notice.title, name: holder.name })
+    : subjectOf(notice, holder, occasion, t)
+  return { from: association, to, subject, language, body }
 }
 
 export async function calendarOf(notice: Notice, edition: Edition): Promise<string> {

@@ -34,6 +34,7 @@ import {
 import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
 import { utc } from '../../secretariat/zone.ts'
+import { proxyCaveat } from '../invitations/passages.ts'
 
 function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): Body[number] {
   const lines = marks?.map(({ answer, mark, role }) => {
@@ -209,6 +210,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, { base, decisions }:
   return [
     ...stored,
     castingVoteOf(notice, holder, p),
+    proxyCaveat(notice, notice.language),
     isWithheld ? p('receipt.whyWithheld') : '',
     vote && !vote.terms.isFinal && !vote.isClosed
       ? p('receipt.change', { when: lastMomentText(notice, t, vote.until) })

@@ -107,7 +107,8 @@ export const decisionFields = {
   ),
 }
 
-const words = (field: string) => v.pipe(textField(invalid(field)), v.trim(), atMost(maxWords))
+const words = (field: string) =>
+  v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(maxWords))
 
 /** See `PutWords`. They do not make a plain poll a question. */
 export const wordFields = {

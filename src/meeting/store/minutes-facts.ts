@@ -5,7 +5,7 @@ import { readAttachedVersions } from './attached-minutes.ts'
 import { readCircumstances } from './sent/circumstances.ts'
 import { needsWeights, usesShares } from '../voting/needed.ts'
 import type { Retry } from '../../db/contention.ts'
-import { withoutDirections } from '../../hub/text.ts'
+import { withoutDirectionsIn } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { readBallots } from '../parts/ballot/list.ts'
 import { type Published, readChoices } from '../parts/ballot/published.ts'
@@ -71,13 +71,6 @@ const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => 
   coalesce((select names from known) ->> (${member})::text,
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
 
-/** The value without direction marks, which a name could use to reverse the neighbouring text. */
-function bare<T>(value: T): T {
-  const text = JSON.stringify(value)
-  const without = withoutDirections(text)
-  return without === text ? value : (JSON.parse(without) as T)
-}
-
 /** Reads the attendance, the offices, the agenda and the mandates. Returns null if the meeting has no rules. */
 async function readPeople(
   sql: ISql,
@@ -132,7 +125,7 @@ async function readPeople(
           || jsonb_strip_nulls(jsonb_build_object('toChair', nullif(d.to_chair, false))) order by d.id)
         from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
     from plenum.assembly y where y.meeting_id = ${meeting}`
-  return row ? bare(row) : null
+  return row ? withoutDirectionsIn(row) : null
 }
 
 async function readChairs(
@@ -160,7 +153,7 @@ async function readChairs(
       to_json(array(select ${person} from membership_meeting_meetingadmins a where a.meeting_id = ${meeting} and exists (
         select from (select meeting_id, member_id, went from plenum.stay union all select meeting_id, member_id, went from plenum.check_in where undone_by is null) s
         where s.meeting_id = a.meeting_id and s.member_id = a.member_id and coalesce(s.went, 'infinity') >= ${since}) order by a.id)) admins`
-  const { inCharge, clerks, ...found } = bare(row)
+  const { inCharge, clerks, ...found } = withoutDirectionsIn(row)
   const evidence = { ...found, hasClerk: clerks !== null }
   return {
     chairs: inCharge ?? namesOfChairs(evidence),
@@ -192,7 +185,7 @@ async function readDetails(
       ${bodyOf(sql, sql`d.meeting_id`)} body
     from plenum.details d where meeting_id = ${meeting}`
   if (!row) return {}
-  const { register, convened, body, typist, hasCall, ...usual } = bare(row)
+  const { register, convened, body, typist, hasCall, ...usual } = withoutDirectionsIn(row)
   const details = { ...usual, ...(register && { register }) }
   return {
     ...(Object.values(details).some(Boolean) && { details }),
@@ -211,7 +204,7 @@ async function readPapers(sql: ISql, meeting: number, opened: string): Promise<P
         then jsonb_build_object('added', ${moment(sql, 'a.added_at')}) else '{}' end order by a.id) papers
     from plenum.attachment a left join plenum.item i on i.meeting_id = a.meeting_id and i.id = a.item_id and not i.proposed
     where a.meeting_id = ${meeting} and not a.is_filed_later`
-  return papers ? { papers: bare(papers) } : {}
+  return papers ? { papers: withoutDirectionsIn(papers) } : {}
 }
 
 async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
@@ -230,7 +223,7 @@ async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
             and coalesce(ended_at, 'infinity') > roll_fixed_at) d
         where not exists (select from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = d.holder_id)
         group by d.holder_id) h))) guests`
-  return bare(guests)
+  return withoutDirectionsIn(guests)
 }
 
 async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'timedNotes'>> {
@@ -238,7 +231,7 @@ async function readTimedNotes(sql: ISql, meeting: number): Promise<Pick<MinutesF
     select json_agg(json_strip_nulls(json_build_object('id', id, 'item', item_id, 'text', text, 'hands', hands, 'at', ${moment(sql, 'n.noted_at')},
       'by', noted_by, 'correctedBy', corrected_by, 'afterItem', after_item, 'afterPoll', after_poll)) order by id) "timedNotes"
     from plenum.timed_note n where meeting_id = ${meeting} and text <> ''`
-  return timedNotes ? { timedNotes: bare(timedNotes) } : {}
+  return timedNotes ? { timedNotes: withoutDirectionsIn(timedNotes) } : {}
 }
 
 /** SQL for the fields that say where a meeting stood at this time. */
@@ -254,7 +247,7 @@ async function readSilences(sql: ISql, meeting: number): Promise<Pick<MinutesFac
     from plenum.line c join membership_meetingmessagelog l on l.meeting_id = c.meeting_id and l.id = c.line_id
       join plenum.assembly y on y.meeting_id = c.meeting_id
     where c.meeting_id = ${meeting} and c.code = 'statedStayed' and l.t > y.roll_fixed_at`
-  return silences ? { silences: bare(silences) } : {}
+  return silences ? { silences: withoutDirectionsIn(silences) } : {}
 }
 
 async function readAdjournments(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'adjournments'>> {
@@ -264,7 +257,7 @@ async function readAdjournments(sql: ISql, meeting: number): Promise<Pick<Minute
       ${reachedAt(sql, meeting, 'j.adjourned_at')}))
       order by adjourned_at) adjournments
     from plenum.adjournment j where meeting_id = ${meeting}`
-  return adjournments ? { adjournments: bare(adjournments) } : {}
+  return adjournments ? { adjournments: withoutDirectionsIn(adjournments) } : {}
 }
 
 async function readAdvanceVoters(sql: ISql, meeting: number): Promise<AdvanceVoter[]> {
@@ -274,7 +267,7 @@ async function readAdvanceVoters(sql: ISql, meeting: number): Promise<AdvanceVot
     from (select distinct on (member_id) * from plenum.written_vote where meeting_id = ${meeting} and version is not null
         order by member_id, cast_at desc, item_id) w
       join plenum.roll r using (meeting_id, member_id)`
-  return bare(voters)
+  return withoutDirectionsIn(voters)
 }
 
 /** The members who had no vote at the opening. */
@@ -311,7 +304,7 @@ export async function readBasis(sql: ISql, meeting: number): Promise<Basis | nul
   const rollAfter = rollMarks(row)
   return {
     meeting: { id: meeting },
-    rules: bare(row.rules),
+    rules: withoutDirectionsIn(row.rules),
     opening: row.opening,
     roll: rollAfter(0),
     rollAfter,
@@ -403,7 +396,7 @@ async function completePoll(
     demands,
     totals,
     advance,
-  } = bare(row)
+  } = withoutDirectionsIn(row)
   const ballots = decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null
   return {
     ...{ ...poll, item, votes },
@@ -469,18 +462,20 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   }
   const { rules, opening, roll } = basis
   const advanceVoters = await read(() => readAdvanceVoters(sql, id))
-  const long = bare(await read(() => readLongFacts(sql, id)))
+  const long = withoutDirectionsIn(await read(() => readLongFacts(sql, id)))
   const [row] = long
     ? []
     : await read(() => sql<Pick<MinutesFacts, 'incidents'>[]>`select ${incidentsOf(sql, id)} incidents`)
-  const incidents = bare(row?.incidents ?? [])
+  const incidents = withoutDirectionsIn(row?.incidents ?? [])
   const named = new Set(long?.incidents.flatMap((one) => ('member' in one ? [one.member] : [])))
   const { mendedEntries = [] } = findMendedEntries(polls)
   const counted = polls.filter((poll) => !mendedEntries.includes(poll.id))
   const attended = new Set(presentIn({ attendance: people.attendance, polls: counted }).map((one) => one.id))
-  const apologies = bare(await read(() => readApologies(sql, id))).filter((one) => !attended.has(one.id))
-  people.items = bare(await read(() => withItemActs(sql, id, people.items)))
-  people.items = bare(await read(() => withSentBackgrounds(sql, id, people.items)))
+  const apologies = withoutDirectionsIn(await read(() => readApologies(sql, id))).filter(
+    (one) => !attended.has(one.id),
+  )
+  people.items = withoutDirectionsIn(await read(() => withItemActs(sql, id, people.items)))
+  people.items = withoutDirectionsIn(await read(() => withSentBackgrounds(sql, id, people.items)))
   const attached = await read(() => readAttachedVersions(sql, id))
   for (const item of people.items) {
     const approves = attached.get(item.id)
@@ -528,5 +523,5 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
     ...(await read(() => readChairs(sql, id, opened, people.offices))),
   }
-  return { ...facts, acts: bare(await read(() => readActs(sql, facts))) }
+  return { ...facts, acts: withoutDirectionsIn(await read(() => readActs(sql, facts))) }
 }

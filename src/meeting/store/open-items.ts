@@ -24,6 +24,7 @@ import { readAssembly } from './assembly.ts'
 import { attachMinutes, listUnapproved } from './planned-items.ts'
 import { meetingsStating, statementsOf, withRestatedTasks } from './restated-tasks.ts'
 import { codeOf } from './states.ts'
+import { withoutDirections } from '../../hub/text.ts'
 
 type Fragment = PendingQuery<Row[]>
 
@@ -118,7 +119,7 @@ export function describeOpenItem({
     reason,
     title: item.title,
     name,
-    text: carried ?? item.text,
+    text: withoutDirections(carried ?? item.text),
     owner,
     due,
   }

@@ -3,7 +3,7 @@
 import { chosenMajority } from './usual-rules.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { hashOf } from '../../edge/tokens/secret.ts'
-import { cleanText, foldText } from '../../hub/text.ts'
+import { cleanText, foldText, withoutDirectionsIn } from '../../hub/text.ts'
 import { languages } from '../../texts/languages.ts'
 import type { AskedItem, Draft } from '../preparation/advance/items.ts'
 import { guess, majorityOn } from './item-kinds.ts'
@@ -117,7 +117,12 @@ export type Change = { cause: Cause; rule: AskedTerms['ifChanged'] }
 
 /** What has changed, and what the terms that the member was shown make of the answer. Null if nothing has but the order. */
 export function changeOf(stored: Asked, now: Wording['asked'], isAmended = false): Change | null {
-  const asked = { papers: now.papers, terms: now.terms, needs: now.needs, ...asUnderstood(stored, now) }
+  const asked = {
+    papers: now.papers,
+    terms: now.terms,
+    needs: now.needs,
+    ...asUnderstood(withoutDirectionsIn(stored), now),
+  }
   const differs = (part: keyof Asked): boolean => !isDeepStrictEqual(asked[part], now[part])
   const places = placesOf(asked, now)
   // A Borda ballot has to rank every name, and none has a rank for a new one.

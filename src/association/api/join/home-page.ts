@@ -22,6 +22,7 @@ import { apologyButton } from './apology-button.ts'
 import { outcomeMarkup, warningsMarkup, wordsMarkup } from './decision-markup.ts'
 import { headerOf, type Page } from './join-pages.ts'
 import { utc, type Zone } from '../../../secretariat/zone.ts'
+import { proxyCaveat } from '../../invitations/passages.ts'
 
 export const homePageSize = 10
 
@@ -76,8 +77,9 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     ...(before ? deadlineOf(before.notice, before.holder, t) : []),
   ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
   const voted = card.outdated ? p(`list.${card.outdated}`) : card.hasVoted && `✓ ${p('list.voted')}`
+  const caveat = card.hasVoted && before?.proxy ? proxyCaveat(before.notice, t.language) : ''
   return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}${before?.own.map((line) => markup`<p dir="auto">${line}</p>`) ?? null}
-${voted ? markup`<p>${voted}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
+${voted ? markup`<p>${voted}${caveat && ` ${caveat}`}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
 }
 
 function openItemCard({ name: title, text, due, meetingTitle }: OpenItem, t: InvitationTexts): Markup {

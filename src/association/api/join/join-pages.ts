@@ -29,6 +29,8 @@ import { bookEntry, bookStyle, entryMarkup } from '../../invitations/motion-book
 import { footerOf } from './footer.ts'
 import { type Absence, heldLines, proxyLabel } from '../../invitations/absence.ts'
 import { apologyButton } from './apology-button.ts'
+import type { OwnVote } from '../../invitations/own-vote.ts'
+import { proxyCaveat } from '../../invitations/passages.ts'
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1rem 3rem; }
@@ -87,12 +89,16 @@ export function showPage(
   })
 }
 
-/** The two ways to vote before the meeting, for a member who may. */
-function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup | null {
-  const [offer, f] = [advanceOffer(notice, holder, t), formTextsIn(t.language)]
+/** The two ways to vote before the meeting, for a member who may, or else the way to the vote that is stored. */
+function advanceWays(notice: Notice, holder: Holder & Absence & OwnVote, t: InvitationTexts): Markup | null {
+  const [offer, f, p] = [advanceOffer(notice, holder, t), formTextsIn(t.language), postTextsIn(t.language)]
+  const { hasVoted, outdated, proxy } = holder
+  if (hasVoted && !outdated && !notice.isOver)
+    return markup`<form method="post" action="?to=vote"><p>✓ ${p('list.voted')} ${proxy && proxyCaveat(notice, t.language)}</p>
+${offer === '' ? null : markup`<button>${f('join.review')}</button>`}</form>`
   return offer === ''
     ? null
-    : markup`<form method="post" action="?to=vote"><p>${offer}</p><button>${f('join.vote')}</button>
+    : markup`<form method="post" action="?to=vote"><p>${outdated ? p(`list.${outdated}`) : offer}</p><button>${f('join.vote')}</button>
 <p><a href="${holder.key}/form">${f('join.form')}</a></p></form>`
 }
 
@@ -141,7 +147,7 @@ export function linkPage(
   notice: Notice,
   { name, usedAt, key, club }: Owner & { key: string; club: Markup | null },
   t: InvitationTexts,
-  holder?: Holder & Absence,
+  holder?: Holder & Absence & OwnVote,
 ): Page {
   const { vote, isOver } = notice
   const p = postTextsIn(t.language)

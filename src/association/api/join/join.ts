@@ -26,6 +26,7 @@ import { pageRoutes } from './route.ts'
 import { sendMinutesTable } from './send-minutes.ts'
 import { signInButton } from './sign-in-pages.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
+import { readOwnVote } from '../../invitations/own-vote.ts'
 
 async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
   const { sql } = deps
@@ -45,6 +46,7 @@ async function serveLink(c: Context, deps: ApiDeps): Promise<Response> {
     ...holder,
     key: shown,
     ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
+    ...(await readOwnVote(sql, meeting, owner.id)),
   }
   const club = isMember ? await clubMarkup(sql, '?rules', t) : null
   return showPage(c, t, 200, linkPage(notice, { ...owner, key: shown, club }, t, invited))

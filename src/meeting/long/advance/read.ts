@@ -1,7 +1,12 @@
 // A meeting whose rules allow votes in advance, as a vote in writing.
 
 import type { ISql } from 'postgres'
-import { advanceTermsText, advanceUntil, readAskedItems } from '../../preparation/advance/items.ts'
+import {
+  advanceTermsText,
+  advanceUntil,
+  proxyCaveatText,
+  readAskedItems,
+} from '../../preparation/advance/items.ts'
 import { isRejection } from '../../../hub/rejection.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readTerms } from '../../assembly/terms.ts'
@@ -55,7 +60,7 @@ export async function readAdvanceVote(sql: ISql, meeting: number): Promise<Vote 
   const { title, until, language, ...known } = row
   const { rules, now, isFixed } = known
   const { advance } = rules
-  const text = advance ? advanceTermsText(advance, language) : ''
+  const text = advance ? advanceTermsText(advance, proxyCaveatText(rules, language), language) : ''
   const isInTime = isBefore(now, until)
   return {
     ...{ ...known, kind: 'advance', meeting, title: withoutDirections(title), text, terms: usualTerms },

@@ -66,6 +66,7 @@ import { votedOn, withResults } from './results.ts'
 import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
 import { lackOf } from '../../voting/verdict.ts'
+import { withoutDirectionsIn } from '../../../hub/text.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -436,7 +437,7 @@ export const agenda: Part<'agenda'> = {
       }
     }
   }),
-  build: (stored = []) => withResults(stored),
+  build: (stored = []) => withResults(withoutDirectionsIn(stored)),
   pack: (items) => items,
   apply(meeting, fact) {
     const { assembly } = meeting

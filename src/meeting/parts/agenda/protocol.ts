@@ -15,13 +15,19 @@ const maxNotes = 20_000
 const maxDraft = 10_000
 
 const text = (name: string, limit: number) =>
-  v.pipe(textField(missing(name)), v.transform(withPlainSigns), v.transform(trimAroundCells), atMost(limit))
+  v.pipe(
+    textField(missing(name)),
+    v.transform(withoutDirections),
+    v.transform(withPlainSigns),
+    v.transform(trimAroundCells),
+    atMost(limit),
+  )
 
 /** The text is folded into one line, as in the record. */
 const line = (name: string) =>
   v.pipe(
     text(name, maxTitle),
-    v.transform((given) => withoutDirections(given).replace(/\s+/g, ' ').trim()),
+    v.transform((given) => given.replace(/\s+/g, ' ').trim()),
   )
 
 const id = (name: string) => idField(invalid(name))
@@ -34,7 +40,8 @@ const isDeeper = (value: unknown, than: number): boolean =>
   value !== null &&
   (than === 0 || Object.values(value).some((one) => isDeeper(one, than - 1)))
 
-const cleaned = (_: string, value: unknown): unknown => (typeof value === 'string' ? cleanText(value) : value)
+const cleaned = (_: string, value: unknown): unknown =>
+  typeof value === 'string' ? withoutDirections(cleanText(value)) : value
 
 /** A draft is fully validated only when the question is put. */
 const Draft = v.pipe(

@@ -10,6 +10,7 @@ import { writeItemActs } from './act-store.ts'
 import { columnOf, storedFields } from './item-fields.ts'
 import { itemJson, listColumns } from './item-sql.ts'
 import type { Item } from './types.ts'
+import { directionMarks } from '../../../hub/text.ts'
 
 /** SQL for `lackOf` of poll `q`. */
 export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
@@ -52,7 +53,7 @@ export const agendaStore: PartStore<'agenda'> = {
     from plenum.item i, lateral (
       select array_agg(a.id order by q.id) ids from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
       where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
-        and q.annulled is null and coalesce(q.text, a.text) = a.text) carried
+        and q.annulled is null and regexp_replace(coalesce(q.text, a.text), ${directionMarks}, '', 'g') = regexp_replace(a.text, ${directionMarks}, '', 'g')) carried
     where i.meeting_id = m.id), '[]')`,
 
   async write(tx, meeting, { known, items, fields, order, wording, acts = [] }) {

@@ -2,24 +2,42 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { languages } from '../../../texts/languages.ts'
 import { isUncontested, onEachName } from '../../voting/uncontested.ts'
 import { formTextsIn } from '../../voting/form-texts.ts'
-import type { AdvanceRules } from '../../assembly/rules.ts'
+import type { AdvanceRules, Rules } from '../../assembly/rules.ts'
 import type { Terms } from '../../assembly/terms.ts'
 import { withDrafts } from '../../voting/item-terms.ts'
 import { invitedBoard } from '../groups.ts'
 import { usualRoles } from '../../voting/answer-roles.ts'
+import { withoutDirectionsIn } from '../../../hub/text.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
 
 const textsOf = (language: string | null): ReturnType<typeof formTextsIn> =>
   formTextsIn(languages.find((one) => one === language) ?? 'en')
 
+/** What the holder of a member's proxy does to their answers; '' if nothing. */
+export const proxyCaveatText = (
+  { advance, mandates }: Pick<Rules, 'advance' | 'mandates'>,
+  language: string | null,
+): string =>
+  advance?.byHolder && mandates.allowed
+    ? textsOf(language)('byHolder', { replacedBy: advance.replacedBy })
+    : ''
+
 /** What a member must know before they vote in advance: what cancels their answer, and what an amendment does to it. */
 export function advanceTermsText(
   { replacedBy, amended, otherNames }: AdvanceRules,
+  proxyCaveat: string,
   language: string | null,
 ): string {
   const f = textsOf(language)
-  return `${f('replacedBy', { replacedBy })} ${f('amended', { amended })} ${f('otherNames', { otherNames })} ${f('again')}`
+  const sentences = [
+    f('replacedBy', { replacedBy }),
+    proxyCaveat,
+    f('amended', { amended }),
+    f('otherNames', { otherNames }),
+    f('again'),
+  ]
+  return sentences.filter(Boolean).join(' ')
 }
 
 /** The fields of `newpoll` that the desk has prepared. They are checked only when the question is put. */
@@ -120,7 +138,7 @@ async function readAgenda(sql: ISql, meeting: number): Promise<StoredAgenda> {
           'isAsked', not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed'))
         from plenum.item i where meeting_id = m.id order by position)) items
     from membership_meeting m left join plenum.assembly y on y.meeting_id = m.id where m.id = ${meeting}`
-  return agenda ?? { items: [], majorities: {}, board: [], language: null }
+  return withoutDirectionsIn(agenda ?? { items: [], majorities: {}, board: [], language: null })
 }
 
 /** The items that can be voted on in advance, in the order of the agenda. */

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { withBase } from '../../../src/hub/base-stamps.ts'
 import { stampedTerms } from '../../../src/meeting/voting/draft-terms.ts'
 import { ask, houseRules } from '../../support/assembly.ts'
-import { openAssociation } from '../../support/association.ts'
+import { openAssociation, somePlan } from '../../support/association.ts'
 import { launchChromium, noChromium } from '../../support/browser.ts'
 import { confirm } from '../../support/desk-page.ts'
 import { meetingAt, openSignedIn } from '../../support/drafts.ts'
@@ -143,6 +143,25 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     }
     assert.match(await save(''), /Somebody else has changed/)
     assert.equal(await save('Theirs?'), 'done')
+  })
+
+  test('going back from a conflict about the place leaves the chairs to merge', async (t) => {
+    const id = await club.schedule(ada)
+    const page = await open(t, `meeting/${id}/change`)
+    await tick(page, 'Chaired by', 'Rosa')
+    await page.getByLabel('Place').first().fill('My hall')
+    await club.ok('PUT', `/meetings/${id}`, { ...somePlan, place: 'Their hall', chairs: [ada, uma] })
+    await scrollAndPress(button(page, 'Save'))
+    await confirm(page, 'Back to my form')
+    await scrollAndPress(button(page, 'Save'))
+    assert.deepEqual(
+      (await theirVersion(page)).map(([, words]) => words),
+      ['Their hall'],
+    )
+    await confirm(page, 'Replace it')
+    const stored = () => club.ok('GET', `/meetings/${id}`)
+    await until('it is saved', async () => (await stored()).place === 'My hall')
+    assert.deepEqual((await stored()).chairs.map(({ name }) => name).sort(), ['Ada', 'Rosa', 'Uma'])
   })
 
   const pdf = (name: string, start = '%PDF-') => ({

@@ -31,7 +31,7 @@ function printSheet(props: Props): void {
     document.body.classList.remove('prints-postal-sheet')
   }
   addEventListener('click', putAway, { capture: true, once: true })
-  window.print()
+  window.print?.()
 }
 
 /** Offers the sheet, if confirming will delete the totals. */
@@ -40,9 +40,11 @@ export function PostalSheet(props: Props): JSX.Element | null {
   return (
     <div class="postal-sheet-offer">
       <p>{t('post.sheet.about')}</p>
-      <button type="button" onClick={() => printSheet(props)}>
-        {t('post.sheet.print')}
-      </button>
+      {'print' in window && (
+        <button type="button" onClick={() => printSheet(props)}>
+          {t('post.sheet.print')}
+        </button>
+      )}
     </div>
   )
 }

@@ -304,7 +304,6 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               />
             </p>
           )}
-          {kind === 'motion' && <PresentWording item={item} onChange={change} />}
           {(kind === 'motion' || item.background !== undefined) && (
             <TextField
               label={t('item.background')}
@@ -375,6 +374,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           {(kind === 'motion' || kind === 'amendment') && (
             <RecommendationFields item={item} onChange={change} />
           )}
+          {kind === 'motion' && <PresentWording item={item} onChange={change} />}
         </div>
       </div>
     </Panel>

@@ -249,7 +249,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await assertRows(chair, [
       '1 Fee Motion',
       '1.1 Fee: 120 → 110 Amendment more than half',
-      'Summer party withdrawn',
+      'Summer party declined',
     ])
 
     await press(button(chair, '1 Fee'))

@@ -245,7 +245,8 @@ export class AutoBackups {
     const all = await listShelved(folder)
     const size = all[0] ? (await stat(all[0].path)).size : 0
     if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
-    const isClean = periods.every(({ until }) => until !== null)
+    // An older release's periods may be incomplete until the upgrade has added to them.
+    const isClean = occasion !== 'upgrade' && periods.every(({ until }) => until !== null)
     const fresh = shelve(folder, made, occasion, { ...contents, isClean })
     const check = (path: string): Promise<unknown> => readContents(createReadStream(path))
     const options = { replace: true, asFolder: true, kind: fresh.owner, check }

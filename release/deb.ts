@@ -31,6 +31,7 @@ const scripts = ['config', 'postinst', 'prerm', 'postrm'] as const
 /** It may hold a password. */
 const settings = { path: 'etc/default/plenum', mode: 0o600 }
 const program = 'usr/share/plenum/plenum.js'
+const siteTemplate = 'pgeu-system/template/membership/webmeeting_implementation.html'
 const overrides = `# It may hold a password.
 plenum: non-standard-file-perm 0600 != 0644 [${settings.path}]
 `
@@ -79,6 +80,10 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
     {
       path: 'usr/share/plenum/nginx.conf',
       content: await readFile(new URL('../nginx.conf', deploy), 'utf8'),
+    },
+    {
+      path: `usr/share/plenum/${siteTemplate}`,
+      content: await readFile(new URL(siteTemplate, deploy)),
     },
     { ...settings, content: await readFile(new URL('plenum.default', deploy), 'utf8') },
     { path: 'usr/lib/systemd/system/plenum.service', content: await unit('plenum.service') },

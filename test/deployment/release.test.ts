@@ -319,6 +319,11 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
       ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
       ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
+      [
+        '-rw-r--r--',
+        'root/root',
+        './usr/share/plenum/pgeu-system/template/membership/webmeeting_implementation.html',
+      ],
       ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
       ['-rw-r--r--', 'root/root', './usr/share/plenum/teller.html'],
       ['-rwxr-xr-x', 'root/root', './usr/share/plenum/verify-ballots.mjs'],

@@ -1,5 +1,5 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, join } from 'node:path'
 import { buildConstants, htmlOf } from './constants.js'
 import { licencesOfBundle } from './licences.ts'
 import { buildProgram, withComment } from './program.js'
@@ -9,7 +9,7 @@ import { checkPatches } from './check-patches.js'
 const [, , bundle = 'dist/plenum.js', contents] = process.argv
 
 checkPatches()
-const { constants, pages, parts, pageHash, standalone, metafiles } = await buildConstants()
+const { constants, pages, modules, parts, pageHash, standalone, metafiles } = await buildConstants()
 const { script, sourceMap, metafile } = await buildProgram({ constants })
 const inside = inOneFile([metafile, ...metafiles])
 
@@ -17,6 +17,7 @@ await mkdir(dirname(bundle), { recursive: true })
 await writeFile(bundle, withComment(script, await licencesOfBundle(inside, 'plenum.js')))
 await writeFile(`${bundle}.map`, sourceMap)
 await chmod(bundle, 0o755)
+await writeModules(join(dirname(bundle), 'clients'))
 if (contents) {
   await writeFile(
     contents,
@@ -29,6 +30,19 @@ if (contents) {
       parts,
     }),
   )
+}
+
+/** The doors' modules, which the package exports. There no server has served them, so their types demand a `url`. */
+async function writeModules(folder) {
+  await mkdir(folder, { recursive: true })
+  for (const [door, { script, types }] of Object.entries(modules)) {
+    const withUrl = types
+      .replace(' It defaults to the server that served this module.', '')
+      .replace('url?:', 'url:')
+      .replace(/connect\(options\?: .*\):/, 'connect(options: Options):')
+    await writeFile(join(folder, `${door}.js`), `${script}\n`)
+    await writeFile(join(folder, `${door}.d.ts`), withUrl)
+  }
 }
 
 /** A page that is handed out alone ends with the licences of what is in it. */

@@ -56,6 +56,7 @@ export async function buildConstants(reuse = (_name, make) => make()) {
   return {
     constants,
     pages,
+    modules,
     parts,
     pageHash,
     standalone,

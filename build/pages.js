@@ -38,7 +38,7 @@ export async function buildPages(reuse) {
   return {
     style,
     pages: Object.fromEntries(built.map(({ page }, index) => [names[index], page])),
-    modules: Object.fromEntries(modules.map(({ module }, index) => [moduleNames[index], module])),
+    modules: Object.fromEntries(modules.map(({ module }, index) => [doorOf(moduleNames[index]), module])),
     parts: Object.fromEntries(built.flatMap(({ parts }) => parts.map(({ file, brotli }) => [file, brotli]))),
     standalone: Object.fromEntries(
       Array.from(selfContained, (name) => [name, built[names.indexOf(name)].metafile]),
@@ -48,6 +48,9 @@ export async function buildPages(reuse) {
     ),
   }
 }
+
+/** A module has the name of its door. */
+const doorOf = (page) => (page === 'sketch' ? 'document' : page)
 
 const foldersWith = (file) =>
   readdirSync(folder)

@@ -8,6 +8,8 @@ type Samples = Sample & {
   pastMeeting: SampleMeeting | null
   chat: readonly { user: string; key: string }[]
   presence: readonly PresencePage[]
+  /** The origin of the example pages. */
+  examples: string
 }
 
 const pathOf = ({ id }: SampleMeeting, { key }: Seat): string => `/meeting/${id}/${key}`
@@ -34,11 +36,8 @@ For real meetings, stop this and start without the sample members: node dist/ple
 }
 
 /** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
-export function homeFile(
-  { meeting, pastMeeting, organiser, hasOwnMembers, memberHome, chat, presence }: Samples,
-  isOpen: boolean,
-  say: Say,
-): string {
+export function homeFile(samples: Samples, isOpen: boolean, say: Say): string {
+  const { meeting, pastMeeting, organiser, hasOwnMembers, memberHome, chat, presence } = samples
   // The organiser sees the user's own member list, so their link is not shown to everybody.
   const own = say('The organiser’s pages')
   const organise =
@@ -61,8 +60,20 @@ export function homeFile(
     ...presence.map(({ user, path }) => `${path} Who is online, as ${user}`),
     '/topics What happens in the association, live',
     '/status What the operator sees',
+    ...exampleLinks(samples),
     '',
   ].join('\n')
+}
+
+function exampleLinks({ examples, meeting, chat: [session], presence: [person] }: Samples): string[] {
+  const pages = [
+    meeting && `meeting.html#meeting=${meeting.id}&key=${freeSeat(meeting).key}`,
+    session && `chat.html#key=${session.key}`,
+    'document.html#id=list',
+    'topics.html',
+    person && `presence.html${person.path.replace('/presence', '')}`,
+  ]
+  return pages.flatMap((page) => (page ? `${examples}/${page} examples/${page.replace(/#.*/, '')}` : []))
 }
 
 function mainLinks(meeting: SampleMeeting, say: Say): string[] {

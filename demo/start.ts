@@ -14,6 +14,7 @@ import { ensureSample, type Sample, type SampleMeeting } from './association.ts'
 import { tellBus } from './bus.ts'
 import { ensureChat } from './chat.ts'
 import { openEntrance, phonePath } from './entrance.ts'
+import { serveExamples } from './examples.ts'
 import { followUp } from './follow-up.ts'
 import { inLanguage, type Say, translateSample } from './language.ts'
 import { freeSeatPath, homeFile, lanAddress, printedLinks } from './links.ts'
@@ -113,9 +114,10 @@ async function start(): Promise<void> {
   const serverPort = await freePort(8199)
   const address = `http://${host}:${serverPort}`
   const presence = await preparePresence(folder, address, () => writeHome())
+  const examples = await serveExamples({ host, server: address, signal: telling.signal })
   const serve = async (): Promise<void> => {
     if (isStopping) return
-    server = launchServer(host, serverPort, presence.flags)
+    server = launchServer(host, serverPort, examples, presence.flags)
     await untilReady(server)
     server.once('exit', reportEnd)
   }
@@ -127,7 +129,7 @@ async function start(): Promise<void> {
   const writeHome = async (): Promise<void> =>
     await writeFile(
       home,
-      homeFile({ ...sample, pastMeeting, chat, presence: await presence.pages() }, isOpen, say),
+      homeFile({ ...sample, pastMeeting, chat, examples, presence: await presence.pages() }, isOpen, say),
       {
         mode: 0o600,
       },
@@ -172,7 +174,7 @@ async function restartAfter(builds: AsyncIterable<number>, serve: () => Promise<
   }
 }
 
-function launchServer(host: string, port: number, flags: readonly string[]): ChildProcess {
+function launchServer(host: string, port: number, examples: string, flags: readonly string[]): ChildProcess {
   const log = openSync(logFile, 'w')
   const origins = Array.from(new Set([host, '127.0.0.1', 'localhost']), (name) => `http://${name}:${port}`)
   const listen = `${isOpen ? '' : host}:${port}`
@@ -180,7 +182,7 @@ function launchServer(host: string, port: number, flags: readonly string[]): Chi
     '-data',
     folder,
     '-origin',
-    origins.join(),
+    [...origins, examples].join(),
     '-listen',
     listen,
     '-home',

@@ -56,6 +56,8 @@ await makePackage(join(folder, deb), {
   packages: contents.packages,
 })
 const tarball = await makeTarball(root, join(folder, 'plenum.js'), folder)
+// The tarball has them.
+await rm(join(folder, 'clients'), { recursive: true })
 await writeSums([
   'plenum.1',
   'plenum.cdx.json',

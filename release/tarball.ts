@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { chmod, cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 
 /** Fields of package.json that only a checkout needs. With its scripts, npm would build the program again. */
@@ -13,11 +13,14 @@ export async function makeTarball(root: string, bundle: string, folder: string):
     files: string[]
     bin: { plenum: string }
   }
-  const program = manifest.bin.plenum
+  const built: Record<string, string> = {
+    [manifest.bin.plenum]: bundle,
+    'dist/clients': join(dirname(bundle), 'clients'),
+  }
   const copy = await mkdtemp(join(tmpdir(), 'plenum-tarball-'))
   try {
     for (const path of ['LICENSE', 'README.md', ...manifest.files.filter((one) => !one.startsWith('!'))])
-      await cp(path === program ? bundle : join(root, path), join(copy, path), { recursive: true })
+      await cp(built[path] ?? join(root, path), join(copy, path), { recursive: true })
     const fields = Object.entries(manifest).filter(([name]) => !ofCheckout.has(name))
     await writeFile(join(copy, 'package.json'), `${JSON.stringify(Object.fromEntries(fields), null, 2)}\n`)
     // npm fixes the times, but would pack the modes that the umask has left.

@@ -2,7 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { releaseBody } from './edge/http/request-body.ts'
 import type { ListenAddress } from './edge/network/address.ts'
-import type { UpgradeDeps } from './edge/sockets/upgrade.ts'
+import { allowAskingForOrigin, type UpgradeDeps } from './edge/sockets/upgrade.ts'
 import { type Brand, setBrand } from './edge/branding/brand.ts'
 import { isLoggingSuppressed } from './edge/http/unlogged.ts'
 import { homePage } from './edge/http/home.ts'
@@ -128,7 +128,9 @@ function answerInOrder(app: Hono, callerOf: CallerOf, deps: AppDeps): void {
     const begun = clock()
     if (proxy.behindProxy) shareIdWithProxy(c)
     setBrand(c, brand())
-    if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
+    const allowed = allowAskingForOrigin(c)
+    if (allowed) c.res = allowed
+    else if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
     else c.res = await c.notFound()
     releaseBody(c)
     spareFromJson(c)

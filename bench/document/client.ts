@@ -1,6 +1,11 @@
 import { connect, type Socket } from 'node:net'
 import { crc32 } from 'node:zlib'
-import { appendMessage, type Bytes, framesOf, initMessage } from '../../src/page/client/sketch/protocol.ts'
+import {
+  appendMessage,
+  type Bytes,
+  framesOf,
+  initMessage,
+} from '../../src/page/client/sketch/module/protocol.ts'
 import { microseconds } from '../client.ts'
 import type { Times } from './times.ts'
 

@@ -29,6 +29,7 @@ export const chatCode: DoorCode<'every node', ChatConfig, Hub> = {
     app.route('/', chatRoutes({ ...edge, hub: () => hub()?.chat ?? null }))
     // The session key is in the query, which the page removes from the address bar.
     app.get('/chat', edge.page('chat'))
+    app.route('/chat', edge.module('chat'))
     return app
   },
 }

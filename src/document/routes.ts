@@ -59,7 +59,7 @@ export function documentRoutes(deps: DocumentRouteDeps): Hono {
  */
 function allowOrigins({ origins }: DocumentRouteDeps): MiddlewareHandler {
   return async function allowOrigin(c, next) {
-    if (isUpgrade(c)) return await next()
+    if (isUpgrade(c) || asksForOrigin(c)) return await next()
     const origin = c.req.header('origin')
     if (c.req.method === 'OPTIONS') c.res = c.body(null, 204)
     else await next()

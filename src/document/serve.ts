@@ -54,6 +54,7 @@ export const documentCode: DoorCode<'one owner a room', DocumentConfig, Hub> = {
     )
     // The URL fragment selects the sketch.
     app.get('/document/demo', edge.page('sketch'))
+    app.route('/document', edge.module('document'))
     return app
   },
 

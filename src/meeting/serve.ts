@@ -95,6 +95,11 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
     const screen = page('screen')
     app.get(`${address}/hall`, screen)
     const booth = page('booth')
+    // A literal in the place of the meeting's id would make Hono use a slower router for all requests.
+    const client = new Hono().route('/meeting', edge.module('meeting'))
+    app.get('/meeting/*', async (c, next) =>
+      /^\/meeting\/client\.(?:js|d\.ts)$/.test(c.req.path) ? await client.fetch(c.req.raw) : await next(),
+    )
     // These pages have URLs without a key, safe to show or to give away. They and the lazily loaded
     // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
     // router for all requests.

@@ -16,7 +16,7 @@ type BuiltPage = { policy: string; tag: string; brotli: string }
 /** Keyed by the folders of `client/` that have a main.tsx. */
 declare const PLENUM_PAGES: Readonly<Record<string, BuiltPage>>
 
-/** Keyed by the folders of `client/` that have a module for applications. */
+/** The modules for applications, each from `module/` in its page's folder, by their doors. */
 declare const PLENUM_MODULES: Readonly<Record<string, { script: string; types: string }>>
 
 /** The lazily loaded parts of pages, in Brotli like the pages, by file name. Each name contains a content hash. */

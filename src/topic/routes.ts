@@ -17,7 +17,7 @@ const notHere = 'the topics are not served here now'
 
 /** The routes of the topic door (docs/clients/topic.md). `alone`: nothing else is at `/`. */
 export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean }): Hono {
-  const { connectionLimits, service, page } = deps
+  const { connectionLimits, service, page, module } = deps
   const app = new Hono()
   const handlers = websocketRoute(deps)
   app.get('/ws/topics', ...handlers)
@@ -32,6 +32,7 @@ export function topicRoutes(deps: TopicRouteDeps, { alone }: { alone: boolean })
   })
   // The page takes its filter and token from the URL fragment.
   app.get('/topics', page('topics'))
+  app.route('/topics', module('topics'))
   return app
 }
 

@@ -140,6 +140,11 @@ suite('the demo', { skip }, () => {
       await page.getByRole('link', { name: 'What happens in the association, live' }).click()
       await page.getByText('org.example.demo.').first().waitFor()
       await page.goto(home)
+      for (const door of ['meeting', 'chat', 'document', 'topics', 'presence']) {
+        await page.getByRole('link', { name: `examples/${door}.html` }).click()
+        await page.locator('#phase').getByText('online').waitFor()
+        await page.goto(home)
+      }
       await page.getByRole('link', { name: 'Who is online, as Ada' }).click()
       await page.getByText('Online as Ada').waitFor()
       await meetBen(page, await open(home), home)

@@ -15,7 +15,7 @@ const blocksOf = (file) =>
 
 const blocks = ['docs/clients/topic.md', 'docs/operator/topic.md'].flatMap(blocksOf)
 const names =
-  'oldSubscribe oldMessage welcome subscribe ack message events repeats claims curl hub fedora'.split(' ')
+  'module oldSubscribe oldMessage welcome subscribe ack message events claims curl hub fedora'.split(' ')
 assert.equal(blocks.length, names.length, 'each example needs a name here, and a test')
 
 /** The examples in the topic door's manual, and the command in deploy/haproxy.cfg. */

@@ -6,6 +6,8 @@ import { promisify } from 'node:util'
 import { runInNewContext } from 'node:vm'
 import { hasProgram } from '../support/broker.ts'
 import { launchChromium, noChromium } from '../support/browser.ts'
+import { importModule } from '../support/modules.ts'
+import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { localized, printed, runPrinted } from '../support/topic-examples.ts'
 import { until } from '../support/until.ts'
@@ -65,25 +67,28 @@ suite("the topic door's examples", { skip: !hasZmq && 'python3-zmq is not instal
     assert.deepEqual(await page.evaluate('logged'), [JSON.parse(printed.oldMessage)])
   })
 
-  test('the filter for repeats keeps new messages that are like earlier ones', async (t) => {
+  test('the module resumes at another node without repeats, and keeps new messages that are like earlier ones', async (t) => {
     const [one, other] = [await startHub(t), await startHub(t)]
-    const { replayBegins, isNew } = runInNewContext(`${printed.repeats}\n;({ replayBegins, isNew })`)
+    const proxy = await openTcpProxy(Number(new URL(one.door.url('')).port))
+    t.after(() => proxy.close())
+    const { connect } = await importModule('topics')
     const kept = []
+    const topics = runInNewContext(`${printed.module.replace(/^import .*/, '')}; topics`, {
+      connect: (options) => connect({ ...options, url: `ws://127.0.0.1:${proxy.port}/ws/topics` }),
+      console: { log: (_, ...bodies) => kept.push(...bodies) },
+    })
+    t.after(() => topics.leave())
     const say = async (...bodies) => {
-      for (const body of bodies) await peer.send('bus', 'door', JSON.stringify(body))
+      for (const body of bodies) await peer.send('bus', 'org.example.wiki.door', JSON.stringify(body))
+      await until('it has come', () => kept.at(-1) === bodies.at(-1))
     }
-    const read = async (hub, after, count, meanwhile) => {
-      const client = await TopicClient.v1(hub.door)
-      replayBegins((await client.ask({ type: 'subscribe', topics: ['door'], after })).data.replay)
-      await meanwhile()
-      await until('all have come', () => client.messages.length === count)
-      for (const { cursor, body } of client.messages) if (isNew(cursor)) kept.push(body)
-      client.leave()
-      return client.messages.at(-1).cursor
-    }
-    const cursor = await read(one, null, 2, () => say('open', 'shut'))
-    await read(other, cursor, 5, () => say('open', 'shut', 'open'))
-    assert.deepEqual(kept, ['open', 'shut', 'open', 'shut', 'open'])
+    await until('it is online', () => topics.state.phase === 'online')
+    await say('open', 'shut')
+    proxy.lead(Number(new URL(other.door.url('')).port))
+    await until('it is away', () => topics.state.phase !== 'online')
+    await until('it is back', () => topics.state.phase === 'online')
+    await say('open', 'shut', 'open', 'locked')
+    assert.deepEqual(kept, ['open', 'shut', 'open', 'shut', 'open', 'locked'])
   })
 
   test('a reader that resumes at a node younger than its last message misses nothing', async (t) => {

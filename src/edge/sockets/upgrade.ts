@@ -40,6 +40,15 @@ const pageOrigin = 'x-page-origin'
 /** Whether a page is asking if its origin is allowed: browsers do not reveal why a websocket failed. */
 export const asksForOrigin = (c: Context): boolean => c.req.header(pageOrigin) !== undefined
 
+/** The doors' modules ask from pages of any origin, above all from one that is refused. */
+const forAnyOrigin = { 'access-control-allow-origin': '*', 'access-control-expose-headers': 'retry-after' }
+
+/** Answers a browser that wants to know whether a page may ask that. Returns null for any other request. */
+export function allowAskingForOrigin(c: Context): Response | null {
+  if (c.req.method !== 'OPTIONS' || c.req.header('access-control-request-headers') !== pageOrigin) return null
+  return c.body(null, 204, { ...forAnyOrigin, 'access-control-allow-headers': pageOrigin })
+}
+
 /**
  * The handlers of a door's websocket route. They answer 426 to a plain request, 403 to a foreign origin, and 503 over
  * the connection limit or while the door is closed.
@@ -62,10 +71,10 @@ export function upgradeRoute(
     if (!isUpgrade(c)) {
       if (asksForOrigin(c)) {
         const isAllowed = isAllowedOrigin(deps.origins(), c.req.header(pageOrigin))
-        if (!isAllowed) return refuseRequest(c, 403, originRefused)
+        if (!isAllowed) return refuseRequest(c, 403, originRefused, forAnyOrigin)
         // A page must not blame its network for a refusal of the server.
         const isBusy = (door.closed() ?? connectionLimits.refusal(callerOf(c).address)) !== null
-        return c.body(null, 204, isBusy ? { 'retry-after': '10' } : {})
+        return c.body(null, 204, { ...forAnyOrigin, ...(isBusy && { 'retry-after': '10' }) })
       }
       return refuseRequest(c, 426, 'a websocket is served here', { upgrade: 'websocket' })
     }

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { emptyLog } from '../kit/talk/log.ts'
 import type { Log } from '../kit/talk/log.ts'
 import { addLines } from './lines.ts'
-import type { Line } from './lines.ts'
+import type { Line } from './module/api.ts'
 
 const dayOf = (at: number): string => (Number.isNaN(at) ? '' : new Date(at).toISOString().slice(0, 10))
 const line = (id: number, user = 'Bob', time = '2026-03-14T19:00:00.000Z'): Line => ({

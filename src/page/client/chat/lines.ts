@@ -1,8 +1,6 @@
 import { emptyLog, extendLog, shortenLog } from '../kit/talk/log.ts'
 import type { DayOf, Log, ToldLine } from '../kit/talk/log.ts'
-
-/** A line as the chat server sends it. */
-export type Line = { id: number; time: string; user: string; message: string }
+import type { Line } from './module/api.ts'
 
 const read = ({ id, time, user, message }: Line): ToldLine => ({
   id,

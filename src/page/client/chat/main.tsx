@@ -17,7 +17,8 @@ import { RefusalView, WaitingView } from '../kit/talk/waiting-view.tsx'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault, type Vault } from '../kit/vault.ts'
 import { explain } from './refusal.ts'
-import { badRequestCode, refusedCode, type MessageCommand, type Talk, ChatClient } from './talk.ts'
+import type { MessageCommand } from './module/connection.ts'
+import { type Talk, ChatClient } from './talk.ts'
 import { t } from './texts.ts'
 
 const tag = readersTag()
@@ -137,9 +138,9 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
 }
 
 /** Explains why the page does not reconnect, and what the user can do. */
-function whyRefused({ code, error }: Talk): string {
-  if (code === badRequestCode) return explain(error ?? 'Invalid or no message')
-  return code === refusedCode ? t('unreadable') : t('notAllowed')
+function whyRefused({ ending, error }: Talk): string {
+  if (ending === 'options') return explain(error ?? 'Invalid or no message')
+  return ending === 'database' ? t('unreadable') : t('notAllowed')
 }
 
 type EntryProps = {

@@ -23,6 +23,9 @@ const lookEveryMs = 1000
 /** The default signal, for pages that stay connected as long as they are open. */
 const never = new AbortController().signal
 
+/** The doors' modules also run on Node and Deno. */
+export const isInBrowser = typeof document !== 'undefined'
+
 function everyLook(look: () => void, ends: AbortSignal): void {
   const timer = setInterval(look, lookEveryMs)
   ends.addEventListener('abort', () => clearInterval(timer))
@@ -142,9 +145,10 @@ export function onWake(callback: () => void, ends = never): void {
     steady += passed
     wall = wallNow()
     // Timers fire rarely in a hidden page.
-    const isLate = passed > lookEveryMs + gapMs && document.visibilityState === 'visible'
+    const isLate = passed > lookEveryMs + gapMs && (!isInBrowser || document.visibilityState === 'visible')
     if (isLate || apart > gapMs) callback()
   }, ends)
+  if (!isInBrowser) return
   const until = { signal: ends }
   for (const event of ['online', 'focus']) window.addEventListener(event, callback, until)
   // Chromium fires this event when it resumes a frozen page.
@@ -161,6 +165,7 @@ export function onWake(callback: () => void, ends = never): void {
 
 /** Calls back when the network is down. Data in flight may still arrive if only a cable is being swapped. */
 export function onOffline(callback: () => void, ends = never): void {
+  if (!isInBrowser) return
   const offline = (): void => {
     setTimeout(() => {
       if (!navigator.onLine && !ends.aborted) callback()

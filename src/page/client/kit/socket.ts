@@ -1,3 +1,4 @@
+import { isInBrowser } from './heartbeat.ts'
 import { Line, type LineDeps } from './line.ts'
 import { lookOut, type Obstacle } from './lookout.ts'
 
@@ -9,7 +10,7 @@ export type SocketDeps = LineDeps & {
   heard: (data: unknown) => void
   /** The close code for a connection that is given up, where the server takes a plain close as leaving. */
   lostCode?: number
-  /** For a page's own server: where to ask over HTTP while no websocket opens, and whom to tell what is in the way. */
+  /** In a browser: where to ask over HTTP while no websocket opens, and whom to tell what is in the way. */
   lookout?: { address: string; found: (obstacle: Obstacle | null) => void }
 }
 
@@ -46,7 +47,7 @@ export class Socket extends Line {
   }
 
   #lookOut({ lookout }: SocketDeps): void {
-    if (!lookout || this.#watch) return
+    if (!lookout || this.#watch || !isInBrowser) return
     const watch = (this.#watch = {})
     const isWanted = (): boolean => this.#watch === watch
     void lookOut({ ...lookout, wasOpen: this.#wasOpen, isWanted, back: () => this.restart() })

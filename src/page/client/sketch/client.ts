@@ -1,17 +1,10 @@
 import type { Obstacle } from '../kit/lookout.ts'
-import { Socket } from '../kit/socket.ts'
+import type { Refusal } from '../kit/module/refusal.ts'
+import { pause } from '../kit/request.ts'
 import { type Entry, isColor, isName, isOnSheet, lineOf, parseLine } from './entries.ts'
-import { concernsStep, passes } from './faults.ts'
-import {
-  appendMessage,
-  type Bytes,
-  framesOf,
-  initMessage,
-  Reassembler,
-  type Key,
-  parseMessage,
-  setKeyMessage,
-} from './protocol.ts'
+import { concernsStep } from './faults.ts'
+import type { State } from './module/api.ts'
+import { SharedDocument } from './module/document.ts'
 
 /** A person's position on the sheet, if any. `drawing` differs for each of their strokes, and is 0 between strokes. */
 export type Pointer = { by: string; color: number; x: number | null; y: number | null; drawing: number }
@@ -46,9 +39,8 @@ const maxKept = 250_000
 export type DraftStorage = { read: () => string | null; write: (lines: string | null) => void }
 
 /**
- * The page's side of a document: one websocket at a time. A stroke shows at once and is appended at the last known end
- * of the document. One append is in flight at a time, and one that loses a race is repeated at the new end. After a
- * reconnection only the missing bytes are fetched.
+ * What the page adds to the module's document. A stroke shows at once and is appended at the last known end. One append
+ * is under way at a time, and one that loses a race is repeated at the new end.
  */
 export class SketchClient {
   sketch: Sketch = {
@@ -61,37 +53,31 @@ export class SketchClient {
     fault: null,
     stepRefused: false,
   }
-  readonly #address: URL
+  readonly #url: string
   readonly #id: string
   readonly #by: string
   readonly #draftStorage: DraftStorage
   readonly #changed: (sketch: Sketch, news: readonly Entry[]) => void
-  readonly #socket: Socket
-  #joiner = new Reassembler()
-  /** The document's known length in bytes, and the incomplete rest after its last line. */
-  #length = 0
+  #document: SharedDocument | null = null
   #decoder = new TextDecoder()
+  /** The incomplete rest after the document's last line. */
   #rest = ''
   readonly #known = new Set<string>()
-  #underWay: { offset: number; data: Bytes; entries: number } | null = null
-  /** The server's error for the append in flight. If set, a refusal is about the content, not the sender's rights. */
-  #complaint: string | null = null
+  #isUnderWay = false
   /** The maximum number of steps per append. It shrinks after a refusal until the refused step is isolated. */
   #max = Infinity
-  /** The document's length when an append was refused. The retry waits until that much has arrived. */
-  #awaited = 0
   #key = ''
   #pointer: Pointer
   #pointerIsDue = false
+  /** Resolves when the server has answered the last pointer. */
+  #pointerTold: Promise<unknown> = Promise.resolve()
 
   /** `changed` is called on each change, with other people's new entries. */
   constructor(
     given: { page: URL; id: string; by: string; draftStorage: DraftStorage },
     changed: (sketch: Sketch, news: readonly Entry[]) => void,
   ) {
-    this.#address = new URL('../socket', given.page)
-    this.#address.protocol = given.page.protocol.replace('http', 'ws')
-    this.#address.hash = ''
+    this.#url = new URL('../socket', given.page).href.replace(/^http/, 'ws')
     this.#id = given.id
     this.#by = given.by
     this.#pointer = { by: given.by, color: 0, x: null, y: null, drawing: 0 }
@@ -99,29 +85,22 @@ export class SketchClient {
     this.#changed = changed
     const kept = (given.draftStorage.read() ?? '').split('\n').map(parseLine)
     this.sketch = { ...this.sketch, pending: kept.filter((entry) => entry !== null) }
-    this.#socket = new Socket({
-      open: () => this.#open(),
-      opened: () => this.#send(initMessage(this.#id, this.#length)),
-      heard: (data) => {
-        const message = this.#joiner.push(new Uint8Array(data as ArrayBuffer))
-        if (message) this.#hear(message)
-      },
-      closed: () => this.#closed(),
-      // The protocol has no ping. This sets a key with a wrong version, which is refused without side effects.
-      ping: () =>
-        this.#send(setKeyMessage({ name: this.#key, value: '', oldVersion: 2, version: 3, request: 2 })),
-      awaits: () => this.#underWay !== null,
-      lookout: { address: this.#address.href, found: (obstacle) => this.#update({ obstacle }) },
-    })
   }
 
   start(): void {
-    this.#socket.start()
+    const options = { url: this.#url, id: this.#id, offset: this.#document?.length ?? 0 }
+    const shared = new SharedDocument(options, (obstacle) => this.#update({ obstacle }))
+    shared.onstate = (state) => this.#follow(state)
+    shared.ondata = (data) => this.#take(data)
+    shared.onkeys = (keys) => this.#hearKeys(keys)
+    shared.onerror = (fault) => this.#update({ fault })
+    this.#document = shared
+    this.#follow(shared.state)
   }
 
   retryNow(): void {
-    if (this.sketch.phase === 'refused') this.#socket.restart()
-    else this.#socket.retryNow()
+    if (this.sketch.phase === 'refused') this.start()
+    else this.#document?.retryNow()
   }
 
   add(entry: Entry): void {
@@ -134,66 +113,39 @@ export class SketchClient {
     this.#pointer = { ...this.#pointer, ...change }
     if (this.#pointerIsDue) return
     this.#pointerIsDue = true
-    setTimeout(() => {
+    void Promise.all([pause(pointerMs), this.#pointerTold]).then(() => {
       this.#pointerIsDue = false
-      if (this.sketch.phase === 'in') this.#tellPointer(1)
-    }, pointerMs)
+      if (this.sketch.phase === 'in') this.#tellPointer()
+    })
   }
 
-  #open(): WebSocket {
-    this.#update({ phase: 'connecting' })
-    this.#joiner = new Reassembler()
-    return new WebSocket(this.#address)
-  }
-
-  #hear(message: Bytes): void {
-    const heard = parseMessage(message)
-    switch (heard.type) {
-      case 'append':
-        // Bytes are missing or duplicated. The local copy is still valid, so reconnect and fetch the rest.
-        if (heard.offset !== this.#length) return this.#socket.lose()
-        this.#take(heard.data)
-        if (this.sketch.phase !== 'in') this.#joined()
-        return this.#flush()
-      case 'answer':
-        return this.#answered(heard.result, heard.length)
-      case 'keys':
-        return this.#hearKeys(heard.keys)
-      case 'error':
-        return this.#failed(heard.code, heard.text)
-      case 'other':
-    }
+  #follow(state: State): void {
+    if (state.phase === 'online') this.#joined()
+    else if (state.phase !== 'ended') this.#update({ phase: state.phase })
+    else if (state.ending === 'gone' || state.ending === 'denied') this.#update({ phase: state.ending })
+    else this.#update({ phase: 'refused', fault: state.message })
   }
 
   #joined(): void {
-    this.#socket.joined()
     this.#update({ phase: 'in', fault: null, stepRefused: false })
     // Each connection needs a new key, because a lost connection's key stays until the server notices.
     this.#key = `pointer ${Math.random().toString(36).slice(2)}`
-    this.#tellPointer(0)
-  }
-
-  #tellPointer(oldVersion: number): void {
-    const value = JSON.stringify(this.#pointer)
-    this.#send(setKeyMessage({ name: this.#key, value, oldVersion, version: 1, request: 1 }))
-  }
-
-  #answered(result: 'refused' | 'accepted' | 'notPermitted', length: number): void {
-    const sent = this.#underWay
-    const complaint = this.#complaint
-    this.#underWay = null
-    this.#complaint = null
-    if (!sent) return
-    if (result === 'accepted') {
-      this.#max *= 2
-      this.#take(sent.data)
-    } else if (result === 'notPermitted' && complaint !== null) this.#refused(sent.entries)
-    else if (result === 'notPermitted') this.#update({ pending: [], closed: 'readOnly' })
-    else if (length !== sent.offset) this.#awaited = length
-    // This was not a race: the batch or the step is too large, or the server is full.
-    else if (sent.entries > 1 || (complaint !== null && concernsStep(complaint))) this.#refused(sent.entries)
-    else this.#update({ pending: [], closed: 'full', fault: complaint })
+    this.#tellPointer()
     this.#flush()
+  }
+
+  #tellPointer(): void {
+    const told = this.#document?.setKey(this.#key, JSON.stringify(this.#pointer))
+    this.#pointerTold = Promise.allSettled([told])
+  }
+
+  /** After any other code, the pending entries are those that the document still lacks. */
+  #failed({ code, message }: Refusal, entries: number): void {
+    if (code === 'refused') this.#refused(entries)
+    else if (code === 'readOnly') this.#update({ pending: [], closed: 'readOnly' })
+    // The batch or the step is too large, or the server is full.
+    else if (code === 'tooLarge' && (entries > 1 || concernsStep(message))) this.#refused(entries)
+    else if (code === 'tooLarge') this.#update({ pending: [], closed: 'full', fault: message })
   }
 
   /** Handles the permanent refusal of one of the first `entries` pending steps. */
@@ -205,8 +157,7 @@ export class SketchClient {
   }
 
   /** Takes the next bytes of the document, from any author. */
-  #take(data: Bytes): void {
-    this.#length += data.length
+  #take(data: Uint8Array): void {
     const lines = (this.#rest + this.#decoder.decode(data, { stream: true })).split('\n')
     this.#rest = lines.pop() ?? ''
     const fresh: Entry[] = []
@@ -224,8 +175,7 @@ export class SketchClient {
 
   #flush(): void {
     const { phase, pending, closed } = this.sketch
-    if (phase !== 'in' || this.#underWay || pending.length === 0 || closed) return
-    if (this.#length < this.#awaited) return
+    if (phase !== 'in' || this.#isUnderWay || pending.length === 0 || closed) return
     let text = ''
     let entries = 0
     for (const entry of pending) {
@@ -234,50 +184,26 @@ export class SketchClient {
       text += line
       entries++
     }
-    const data = new TextEncoder().encode(text)
-    this.#underWay = { offset: this.#length, data, entries }
-    this.#complaint = null
-    this.#send(appendMessage(this.#length, data))
+    this.#isUnderWay = true
+    void this.#document
+      ?.append(text)
+      .then(
+        () => (this.#max *= 2),
+        (refusal: Refusal) => this.#failed(refusal, entries),
+      )
+      .then(() => {
+        this.#isUnderWay = false
+        this.#flush()
+      })
   }
 
-  #hearKeys(keys: readonly Key[]): void {
-    const others = new Map(this.sketch.others)
-    for (const { name, value } of keys) {
+  #hearKeys(keys: ReadonlyMap<string, string>): void {
+    const others = new Map<string, Pointer>()
+    for (const [name, value] of keys) {
       const pointer = parsePointer(value)
       if (pointer && pointer.by !== this.#by) others.set(name, pointer)
-      else others.delete(name)
     }
     this.#update({ others })
-  }
-
-  #failed(code: number, text: string): void {
-    if (code === 4) this.#update({ phase: 'denied' })
-    // The document was deleted, or replaced by a shorter one.
-    else if (code === 1 || code === 3) this.#update({ phase: 'gone' })
-    else if (this.sketch.phase !== 'in' && passes(text)) this.#update({ fault: text })
-    else if (this.sketch.phase !== 'in') this.#update({ phase: 'refused', fault: text })
-    else if (this.#underWay) {
-      this.#complaint = text
-      return
-    } else return this.#update({ fault: text })
-    this.#socket.lose()
-  }
-
-  #send(message: Bytes): void {
-    for (const frame of framesOf(message)) this.#socket.send(frame)
-  }
-
-  #closed(): void {
-    // The rest of the document will show whether the append was stored.
-    this.#underWay = null
-    if (this.#complaint !== null) this.#update({ fault: this.#complaint })
-    this.#complaint = null
-    this.#awaited = 0
-    const { phase } = this.sketch
-    if (phase === 'gone' || phase === 'denied' || phase === 'refused')
-      return this.#update({ others: new Map() })
-    this.#socket.retry()
-    this.#update({ phase: 'waiting', others: new Map() })
   }
 
   #update(change: Partial<Sketch>, news: readonly Entry[] = []): void {

@@ -38,17 +38,5 @@ export const explain = explainer(
   technical,
 )
 
-const passing = new Set([
-  'the server is too busy',
-  'the document is too busy',
-  'no init message came in time',
-  'a message was not complete in time',
-  'too much came before the document was open',
-  'too much is unanswered',
-])
-
-/** Whether a retry may succeed a moment later. */
-export const passes = (text: string): boolean => passing.has(text)
-
 /** Whether an error concerns a single step, so that others can still be stored. */
 export const concernsStep = (text: string): boolean => text.startsWith('a message of more than ')

@@ -1,17 +1,10 @@
 import { steadyNow, wallNow } from '../kit/clock.ts'
-import { Line } from '../kit/line.ts'
-import {
-  type Arrival,
-  type Connection,
-  connectByEvents,
-  connectByWebSocket,
-  type Ending,
-  type Replay,
-} from './connection.ts'
+import { parseExactly } from './exact-json.ts'
 import { Feed, type Message, Meter, type Row } from './feed.ts'
-import { askedOf, hasExpired } from './filter.ts'
-
-export type Transport = 'websocket' | 'events'
+import { askedOf } from './filter.ts'
+import type { Ending, State as ModuleState } from './module/api.ts'
+import { Reader } from './module/reader.ts'
+import type { Transport } from './module/transports.ts'
 
 export type State = {
   phase: 'connecting' | 'in' | 'waiting' | 'refused'
@@ -19,7 +12,7 @@ export type State = {
   /** Whether the server is connected to its message bus; null while that is unknown. */
   isSourceUp: boolean | null
   /** The reason for not reconnecting, or null. */
-  ending: Exclude<Ending, 'lost'> | null
+  ending: Exclude<Ending, 'left'> | null
   /** The server's errors for refused patterns. */
   refusals: readonly string[]
   patterns: readonly string[]
@@ -34,30 +27,16 @@ const drawMs = 100
 const maxArrived = 500
 const maxPlaces = 5
 const maxAwayMs = 600_000
-const maxFailuresPerTransport = 2
 
-/**
- * Chooses the transport after consecutive failures. It starts with websocket unless only events have ever worked, and
- * switches after every two failures.
- */
-export function chooseTransport(failures: number, worked: ReadonlySet<Transport>): Transport {
-  const first = worked.has('events') && !worked.has('websocket') ? 'events' : 'websocket'
-  const other = first === 'websocket' ? 'events' : 'websocket'
-  return Math.floor(failures / maxFailuresPerTransport) % 2 === 0 ? first : other
-}
-
-/** The page's feed client: one connection at a time, and the messages received. */
+/** What the page adds to the module's reader: the messages received, at a pace that it can draw. */
 export class FeedClient {
   state: State
   readonly #page: string
   readonly #token: string | null
   readonly #changed: (state: State) => void
-  readonly #line: Line
   readonly #feed = new Feed()
   readonly #meter = new Meter()
-  readonly #worked = new Set<Transport>()
-  #connection: Connection | null = null
-  #last: string | null = null
+  #reader: Reader | null = null
   #lastAt = 0
   /** The cursors of the last few minutes. A new filter replays from the oldest, rather than all history. */
   readonly #places: string[] = []
@@ -85,28 +64,19 @@ export class FeedClient {
       count: 0,
       perSecond: 0,
     }
-    this.#line = new Line(() => this.#open(), {
-      closed: () => {
-        this.#line.retry()
-        this.#update({ phase: 'waiting', isSourceUp: null })
-      },
-      ping: () => this.#connection?.ask(),
-      // Server-sent events rely on the next tick.
-      canPing: () => this.state.way === 'websocket',
-    })
   }
 
   start(): void {
-    this.#line.start()
+    this.#connect(null)
     setInterval(() => this.#draw(), 1000)
     setInterval(() => {
-      if (this.#last !== null) this.#places.push(this.#last)
+      if (this.#reader?.cursor) this.#places.push(this.#reader.cursor)
       if (this.#places.length > maxPlaces) this.#places.shift()
     }, 60_000)
   }
 
   retryNow(): void {
-    this.#line.retryNow()
+    this.#reader?.retryNow()
   }
 
   /** Changes the patterns, first replaying matches from the last few minutes in which the page was open. */
@@ -114,88 +84,57 @@ export class FeedClient {
     if (patterns.join(' ') === this.state.patterns.join(' ')) return
     this.#arrived = []
     this.#feed.clear()
-    this.#last = this.#places[0] ?? null
     this.#update({ patterns, refusals: [], served: null })
-    this.#line.restart()
+    const after = this.#places[0] ?? null
+    if (this.state.phase === 'refused') this.#connect(after)
+    else this.#reader?.follow(askedOf(patterns), after)
   }
 
-  #open(): Connection {
-    const way = chooseTransport(this.#line.failures, this.#worked)
-    const connect = way === 'websocket' ? connectByWebSocket : connectByEvents
-    // A night's backlog may be too much for a phone to fetch. Only the wall clock reveals a sleep.
-    if (this.#last !== null && wallNow() - this.#lastAt > maxAwayMs) {
-      this.#last = null
-      this.#tellGap()
+  #connect(after: string | null): void {
+    const options = {
+      url: new URL('ws/topics', this.#page).href.replace(/^http/, 'ws'),
+      topics: askedOf(this.state.patterns),
+      ...(after !== null && { after }),
+      ...(this.#token !== null && { token: this.#token }),
     }
-    this.#update({ phase: 'connecting', way, ending: null })
-    this.#connection = connect(
-      { page: this.#page, patterns: askedOf(this.state.patterns), after: this.#last, token: this.#token },
-      (arrival) => this.#heard(arrival),
-    )
-    return this.#connection
+    const reader: Reader = new Reader(options, {
+      parse: parseExactly,
+      changed: (state) => this.#follow(state, reader.transport),
+      missed: () => this.#tellGap(),
+      // Every new connection repeats the refusal.
+      refused: (text) => this.#update({ refusals: Array.from(new Set([...this.state.refusals, text])) }),
+      received: ({ text, ...message }) => this.#received({ ...message, size: text.length }),
+      moved: (cursor) => {
+        if (this.#places.length === 0) this.#places.push(cursor)
+        this.#lastAt = wallNow()
+      },
+      // A night's backlog may be too much for a phone to fetch. Only the wall clock reveals a sleep.
+      skipsBacklog: () => wallNow() - this.#lastAt > maxAwayMs,
+    })
+    this.#reader = reader
+    reader.start()
   }
 
-  #heard(arrival: Arrival): void {
-    if (arrival.type !== 'away' && arrival.type !== 'ended') this.#line.heard()
-    switch (arrival.type) {
-      case 'message':
-        this.#arrived.push(arrival.message)
-        this.#goOnFrom(arrival.message.cursor)
-        // A background page renders only once a minute.
-        if (this.#arrived.length >= maxArrived) this.#take()
-        return this.#draw()
-      case 'tick':
-        return this.#goOnFrom(arrival.cursor)
-      case 'sign':
-        return
-      case 'served':
-        return this.#update({ served: arrival.patterns })
-      case 'joined':
-        return this.#joined(arrival.replay)
-      case 'source':
-        if (arrival.hasGap) this.#tellGap()
-        return this.#update({ isSourceUp: arrival.isUp })
-      case 'refusal':
-        // Every new connection repeats the refusal.
-        return this.#update({ refusals: Array.from(new Set([...this.state.refusals, arrival.text])) })
-      case 'away':
-        this.#line.away()
-        return this.#update({ phase: 'waiting', isSourceUp: null })
-      case 'ended':
-        return this.#ended(arrival.ending)
-    }
+  #follow(state: ModuleState, way: Transport): void {
+    if (state.phase === 'online')
+      this.#update({ phase: 'in', served: state.topics, isSourceUp: state.isSourceUp })
+    else if (state.phase !== 'ended')
+      this.#update({ phase: state.phase, way, ending: null, isSourceUp: null })
+    else if (state.ending !== 'left')
+      this.#update({ phase: 'refused', ending: state.ending, isSourceUp: null })
   }
 
-  #joined(replay: Replay): void {
-    this.#worked.add(this.state.way)
-    this.#line.joined()
-    if (replay === 'gap') this.#tellGap()
-    if (replay === 'overlap' || replay === 'gap') {
-      this.#take()
-      this.#feed.expectRepeats()
-    }
-    this.#update({ phase: 'in' })
-  }
-
-  #goOnFrom(cursor: string): void {
-    if (this.#places.length === 0) this.#places.push(cursor)
-    // Before the replay, the server's cursor is its own position, not this page's.
-    if (this.state.phase !== 'in' && this.#last !== null) return
-    this.#last = cursor
-    this.#lastAt = wallNow()
+  #received(message: Message): void {
+    this.#arrived.push(message)
+    // A background page renders only once a minute.
+    if (this.#arrived.length >= maxArrived) this.#take()
+    this.#draw()
   }
 
   #tellGap(): void {
     this.#take()
     this.#feed.tellGap(wallNow())
     this.#draw()
-  }
-
-  #ended(ending: Ending): void {
-    if (ending === 'lost') return this.#line.lose()
-    this.#line.drop()
-    const isLate = ending === 'token' && this.#token !== null && hasExpired(this.#token, wallNow())
-    this.#update({ phase: 'refused', ending: isLate ? 'expired' : ending, isSourceUp: null })
   }
 
   #update(change: Partial<State>): void {

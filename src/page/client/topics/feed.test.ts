@@ -12,39 +12,6 @@ const shown = (feed: Feed): unknown[] =>
   feed.rows.map((row) => (row.type === 'gap' ? 'gap' : row.message.body))
 
 suite('the feed', () => {
-  const heard = (node: string, at: number, body: string): Message =>
-    message(`n.${node}.1-${at.toString(36)}.${body.padEnd(12, '_')}`, body)
-
-  test('a message that another node repeats is shown once; one that was published twice is shown twice', () => {
-    const feed = new Feed()
-    feed.add(
-      [heard('a', 0, 'old'), heard('a', 9000, 'first'), heard('a', 9000, 'beat'), heard('a', 9100, 'beat')],
-      0,
-    )
-    feed.expectRepeats()
-    feed.add([heard('b', 9200, 'first'), heard('b', 9200, 'beat'), heard('b', 9300, 'beat')], 0)
-    assert.deepEqual(shown(feed), ['old', 'first', 'beat', 'beat'])
-    feed.add([heard('b', 9900, 'beat'), heard('b', 9900, 'old')], 0)
-    assert.deepEqual(shown(feed), ['old', 'first', 'beat', 'beat', 'beat', 'old'])
-    assert.equal(feed.count, 6)
-  })
-
-  test('a message like an earlier one that was not replayed is new, even right after a reconnect', () => {
-    const feed = new Feed()
-    feed.add([heard('a', 0, 'open'), heard('a', 3000, 'shut')], 0)
-    feed.expectRepeats()
-    feed.add([heard('b', 3000, 'shut'), heard('b', 3500, 'open')], 0)
-    assert.deepEqual(shown(feed), ['open', 'shut', 'open'])
-  })
-
-  test("a publisher's id marks a repeat whatever the nodes' clocks say", () => {
-    const feed = new Feed()
-    feed.add([message('n.a.1-0.2014-f1c4.x', 1)], 0)
-    feed.expectRepeats()
-    feed.add([message('n.b.7-zzzz.2014-f1c4.x', 1), message('s.k3.17', 2)], 0)
-    assert.deepEqual(shown(feed), [1, 2])
-  })
-
   test('a gap is shown once between messages, and never at the start', () => {
     const feed = new Feed()
     feed.tellGap(0)

@@ -16,21 +16,8 @@ export type Row = { number: number; at: number } & ({ type: 'message'; message: 
 
 const maxRows = 500
 const maxCharacters = 16_000_000
-/** Two nodes receive the same message within this time. */
-const apartMs = 2000
-/** A name of this length may be a hash of the content, which a later message can have too. */
-const hashLength = 12
 
-/** What identifies a message on every node: its name, and when its node received it. */
-type Identity = { name: string; at: number }
-
-/** Returns null if the broker numbers its messages: those are never repeated. */
-function identityOf(cursor: string): Identity | null {
-  const [, at, name] = /^n\.[^.]*\.\d+-([\da-z]+)\.(.+)$/.exec(cursor) ?? []
-  return at === undefined || name === undefined ? null : { name, at: Number.parseInt(at, 36) }
-}
-
-/** The newest messages, each once. Times are in milliseconds since 1970. */
+/** The newest messages. Times are in milliseconds since 1970. */
 export class Feed {
   /** Oldest first. The list is replaced on every change. */
   rows: readonly Row[] = []
@@ -38,18 +25,8 @@ export class Feed {
   count = 0
   #number = 0
   #size = 0
-  /** The messages that may be repeated, each once. */
-  #repeats: Identity[] = []
 
-  /** Starts deduplicating, because messages from just before the disconnect may arrive again. */
-  expectRepeats(): void {
-    this.#repeats = this.rows.flatMap(
-      (row) => (row.type === 'message' && identityOf(row.message.cursor)) || [],
-    )
-  }
-
-  add(messages: readonly Message[], at: number): void {
-    const news = messages.filter(({ cursor }) => !this.#isRepeat(cursor))
+  add(news: readonly Message[], at: number): void {
     if (news.length === 0) return
     this.count += news.length
     this.#append(news.map((message) => ({ type: 'message', message, at, number: ++this.#number })))
@@ -65,19 +42,6 @@ export class Feed {
     this.rows = []
     this.count = 0
     this.#size = 0
-    this.#repeats = []
-  }
-
-  #isRepeat(cursor: string): boolean {
-    const identity = this.#repeats.length > 0 ? identityOf(cursor) : null
-    if (!identity) return false
-    const distance = ({ at }: Identity): number => Math.abs(at - identity.at)
-    const [twin] = this.#repeats
-      .filter(({ name }) => name === identity.name)
-      .sort((one, other) => distance(one) - distance(other))
-    if (!twin || (twin.name.length === hashLength && distance(twin) >= apartMs)) return false
-    this.#repeats.splice(this.#repeats.indexOf(twin), 1)
-    return true
   }
 
   #append(rows: readonly Row[]): void {

@@ -1,3 +1,4 @@
+import { isInBrowser } from '../../kit/heartbeat.ts'
 import { Socket } from '../../kit/socket.ts'
 import { randomId } from '../../kit/id.ts'
 import type * as api from './api.ts'
@@ -138,7 +139,7 @@ export class Presence implements api.Presence {
 
   async #hello(): Promise<object> {
     const { token, client } = this.#options
-    const domestic = /(?:^|; *)domestic=([^;]*)/.exec(document.cookie)?.[1]
+    const domestic = /(?:^|; *)domestic=([^;]*)/.exec(isInBrowser ? document.cookie : '')?.[1]
     return {
       type: 'hello',
       ...(token && { token: await token() }),

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readEvent, readFrame } from './connection.ts'
-import { chooseTransport, type Transport } from './client.ts'
+import * as transports from './transports.ts'
+import { chooseTransport, type Transport } from './transports.ts'
+
+const readFrame = (text: string) => transports.readFrame(text, JSON.parse)
+const readEvent = (name: string, id: string, data: string) => transports.readEvent(name, id, data, JSON.parse)
 
 test('both transports deliver the same events', () => {
   const frames = [
@@ -17,16 +20,13 @@ test('both transports deliver the same events', () => {
     readEvent('topics', 'n.a.2.k', '{"topics":["a.#"],"prefixes":["b"]}'),
     readEvent('replay', '', 'exact'),
   ].flat()
-  const withoutSize = (text: string): string => text.replace(/"size":\d+/, '')
-  assert.equal(withoutSize(JSON.stringify(frames)), withoutSize(JSON.stringify(events)))
+  const withoutText = (arrivals: object[]): string =>
+    JSON.stringify(arrivals, (key, value) => (key === 'text' ? undefined : value))
+  assert.equal(withoutText(frames), withoutText(events))
 })
 
-test('unknown messages from a newer server, and acknowledgements, are signs of life', () => {
-  for (const arrivals of [
-    readFrame('{"type":"news","data":{}}'),
-    readFrame('{"type":"ack","data":{"id":"alive"}}'),
-    readEvent('news', '', ''),
-  ])
+test('unknown messages from a newer server are signs of life', () => {
+  for (const arrivals of [readFrame('{"type":"news","data":{}}'), readEvent('news', '', '')])
     assert.deepEqual(arrivals, [{ type: 'sign' }])
 })
 

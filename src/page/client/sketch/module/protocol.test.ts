@@ -51,7 +51,8 @@ test("received messages are parsed as in the protocol's examples", () => {
     code: 1,
     text: 'does not exist',
   })
-  assert.deepEqual(parseMessage(bytes('04 00 00000001 78')), { type: 'other' })
+  assert.deepEqual(parseMessage(bytes('04 00 00000001 78')), { type: 'broadcast', data: bytes('78') })
+  assert.deepEqual(parseMessage(bytes('84 00')), { type: 'other' })
 })
 
 test('a long message is split into frames that the other side accepts, and is reassembled', () => {

@@ -1,6 +1,11 @@
-import { parseExactly } from './exact-json.ts'
-import type { Message } from './feed.ts'
-import { parametersOf, prefixMark, splitPatterns } from './filter.ts'
+import { parametersOf, prefixMark, splitPatterns } from '../filter.ts'
+
+export type Transport = 'websocket' | 'events'
+
+/** A message as it has come. `text` is its frame, or its event's data. */
+export type Received = { cursor: string; topic: string; body: unknown; text: string }
+
+type Parse = (json: string) => unknown
 
 /** The completeness of the replay after a cursor (docs/clients/topic.md). */
 export type Replay = 'live' | 'exact' | 'overlap' | 'gap'
@@ -10,7 +15,7 @@ export type Ending = 'lost' | 'token' | 'expired' | 'origin' | 'patterns'
 
 /** An event from a connection of either transport. */
 export type Arrival =
-  | { type: 'message'; message: Message }
+  | { type: 'message'; message: Received }
   /** A cursor to resume from while there are no messages. */
   | { type: 'tick'; cursor: string }
   /** A mere sign of life. */
@@ -20,6 +25,8 @@ export type Arrival =
   /** Messages arrive from now on. */
   | { type: 'joined'; replay: Replay }
   | { type: 'source'; isUp: boolean; hasGap: boolean }
+  /** The answer to another command than the subscription. */
+  | { type: 'answer'; id: string; error?: string; again?: boolean }
   /** The server's error for a refused part of the request. */
   | { type: 'refusal'; text: string }
   /** The browser is reconnecting automatically. */
@@ -27,16 +34,17 @@ export type Arrival =
   | { type: 'ended'; ending: Ending }
 
 export type Request = {
-  /** The address of the page. */
-  page: string
+  /** The websocket's URL. */
+  url: string
   patterns: readonly string[]
   after: string | null
   token: string | null
+  parse: Parse
 }
 
 export type Connection = {
-  /** Pings the server, if the transport allows it. */
-  ask: () => void
+  /** Sends a command, if the transport allows it. */
+  say?: (command: object) => void
   /** No events follow this call. */
   close: () => void
 }
@@ -53,6 +61,7 @@ type Frame = {
   body?: unknown
   msg?: string
   id?: string
+  again?: boolean
   data?: Served & {
     cursor?: string
     source?: string
@@ -66,6 +75,17 @@ type Frame = {
 const subscription = 'feed'
 const expiredCode = 4003
 const tokenCode = 4520
+const maxFailuresPerTransport = 2
+
+/**
+ * Chooses the transport after consecutive failures. It starts with websocket unless only events have ever worked, and
+ * switches after every two failures.
+ */
+export function chooseTransport(failures: number, worked: ReadonlySet<Transport>): Transport {
+  const first = worked.has('events') && !worked.has('websocket') ? 'events' : 'websocket'
+  const other = first === 'websocket' ? 'events' : 'websocket'
+  return Math.floor(failures / maxFailuresPerTransport) % 2 === 0 ? first : other
+}
 
 const sourceOf = (state: string | undefined, hasGap = false): Arrival => ({
   type: 'source',
@@ -79,11 +99,11 @@ const servedBy = ({ topics = [], prefixes = [] }: Served): Arrival => ({
 })
 
 /** Parses a `plenum.v1` frame. */
-export function readFrame(text: string): Arrival[] {
-  const { type, cursor = '', topic = '', body, msg = '', id, data = {} } = parseExactly(text) as Frame
+export function readFrame(text: string, parse: Parse): Arrival[] {
+  const { type, cursor = '', topic = '', body, msg = '', id, again = false, data = {} } = parse(text) as Frame
   switch (type) {
     case 'message':
-      return [{ type, message: { cursor, topic, body, size: text.length } }]
+      return [{ type, message: { cursor, topic, body, text } }]
     case 'tick':
       return [{ type, cursor }]
     case 'welcome':
@@ -93,8 +113,9 @@ export function readFrame(text: string): Arrival[] {
     case 'ack':
       return data.id === subscription
         ? [servedBy(data), { type: 'joined', replay: data.replay ?? 'live' }]
-        : [{ type: 'sign' }]
+        : [{ type: 'answer', id: data.id ?? '' }]
     case 'error': {
+      if (id !== undefined && id !== subscription) return [{ type: 'answer', id, error: msg, again }]
       const refusal = { type: 'refusal', text: msg } as const
       // The whole subscription was refused, but the connection stays open.
       return id === subscription ? [refusal, { type: 'joined', replay: 'live' }] : [refusal]
@@ -105,12 +126,8 @@ export function readFrame(text: string): Arrival[] {
 }
 
 /** Connects by websocket. Browsers hide the reason for a refusal, so it is fetched from the same address. */
-export const connectByWebSocket: Connect = ({ page, patterns, after, token }, heard) => {
-  const address = new URL('ws/topics', page)
-  address.protocol = address.protocol.replace('http', 'ws')
-  address.hash = ''
-  address.search = ''
-  const socket = new WebSocket(address, 'plenum.v1')
+export const connectByWebSocket: Connect = ({ url, patterns, after, token, parse }, heard) => {
+  const socket = new WebSocket(url, 'plenum.v1')
   let isClosed = false
   const say = (command: object): void => socket.send(JSON.stringify(command))
   socket.addEventListener('open', () => {
@@ -123,7 +140,7 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
     })
   })
   socket.addEventListener('message', ({ data }) => {
-    if (!isClosed) for (const arrival of readFrame(String(data))) heard(arrival)
+    if (!isClosed) for (const arrival of readFrame(String(data), parse)) heard(arrival)
   })
   socket.addEventListener('close', ({ code }) => {
     if (isClosed) return
@@ -131,8 +148,7 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
     heard({ type: 'ended', ending })
   })
   return {
-    // Unsubscribing from nothing has no effect, but is acknowledged.
-    ask: () => socket.readyState === WebSocket.OPEN && say({ type: 'unsubscribe', id: 'alive', topics: [] }),
+    say: (command) => socket.readyState === WebSocket.OPEN && say(command),
     close() {
       isClosed = true
       socket.close()
@@ -141,11 +157,11 @@ export const connectByWebSocket: Connect = ({ page, patterns, after, token }, he
 }
 
 /** Parses a server-sent event. `name` is `message` for unnamed events. */
-export function readEvent(name: string, id: string, data: string): Arrival[] {
+export function readEvent(name: string, id: string, data: string, parse: Parse): Arrival[] {
   switch (name) {
     case 'message': {
-      const { topic, body } = parseExactly(data) as { topic: string; body: unknown }
-      return [{ type: 'message', message: { cursor: id, topic, body, size: data.length } }]
+      const { topic, body } = parse(data) as { topic: string; body: unknown }
+      return [{ type: 'message', message: { cursor: id, topic, body, text: data } }]
     }
     case 'tick':
       return [{ type: 'tick', cursor: id }]
@@ -166,9 +182,8 @@ export function readEvent(name: string, id: string, data: string): Arrival[] {
 }
 
 /** Connects by server-sent events, for networks that block websockets. */
-export const connectByEvents: Connect = ({ page, patterns, after, token }, heard) => {
-  const address = new URL('topics/events', page)
-  address.hash = ''
+export const connectByEvents: Connect = ({ url, patterns, after, token, parse }, heard) => {
+  const address = new URL('../topics/events', url.replace(/^ws/, 'http'))
   address.search = new URLSearchParams([
     ...parametersOf(patterns),
     ...(after === null ? [] : [['after', after]]),
@@ -179,7 +194,7 @@ export const connectByEvents: Connect = ({ page, patterns, after, token }, heard
   for (const name of ['message', 'tick', 'topics', 'replay', 'source'])
     source.addEventListener(name, (event) => {
       const { lastEventId, data } = event as MessageEvent<string>
-      if (!isClosed) for (const arrival of readEvent(name, lastEventId, data)) heard(arrival)
+      if (!isClosed) for (const arrival of readEvent(name, lastEventId, data, parse)) heard(arrival)
     })
   source.addEventListener('error', () => {
     if (isClosed) return
@@ -189,7 +204,6 @@ export const connectByEvents: Connect = ({ page, patterns, after, token }, heard
     })
   })
   return {
-    ask: () => undefined,
     close() {
       isClosed = true
       source.close()

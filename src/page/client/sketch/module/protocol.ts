@@ -6,15 +6,22 @@ export type Bytes = Uint8Array<ArrayBuffer>
 
 export type Key = { name: string; value: string; version: number }
 
+export type KeyChange = Key & { oldVersion: number; request: number; isStored?: boolean }
+
+export type AppendResult = 'refused' | 'accepted' | 'notPermitted'
+
 export type ServerMessage =
   | { type: 'append'; offset: number; data: Bytes }
-  | { type: 'answer'; result: 'refused' | 'accepted' | 'notPermitted'; length: number }
+  | { type: 'answer'; result: AppendResult; length: number }
   | { type: 'keys'; keys: Key[] }
+  | { type: 'keyAnswer'; isDone: boolean; request: number }
+  | { type: 'broadcast'; data: Bytes }
   | { type: 'error'; code: number; text: string }
   | { type: 'other' }
 
 const [init, setKey, append2, append3, error, answer, keys, more] = [1, 3, 2, 5, 0x80, 0x81, 0x82, 0xff]
-const headLengths = { init: 25, append: 14, setKey: 13 }
+const [broadcast, keyAnswer] = [4, 0x83]
+const headLengths = { init: 25, append: 14, setKey: 13, broadcast: 6 }
 const results = ['refused', 'accepted', 'notPermitted'] as const
 /** The default frame size limit of both sides. */
 const maxFrame = 102_400
@@ -45,13 +52,22 @@ export function appendMessage(offset: number, data: Uint8Array): Bytes {
   return message
 }
 
-/** A key that ends with the connection. With equal versions it is not answered unless it is refused. */
-export function setKeyMessage(key: Key & { oldVersion: number; request: number }): Bytes {
+export function broadcastMessage(data: Uint8Array): Bytes {
+  const message = new Uint8Array(headLengths.broadcast + data.length)
+  const view = new DataView(message.buffer)
+  view.setUint8(0, broadcast)
+  view.setUint32(2, data.length)
+  message.set(data, headLengths.broadcast)
+  return message
+}
+
+export function setKeyMessage(key: KeyChange): Bytes {
   const [name, value] = [encoder.encode(key.name), encoder.encode(key.value)]
   const message = new Uint8Array(headLengths.setKey + 8 + name.length + value.length)
   const view = new DataView(message.buffer)
   view.setUint8(0, setKey)
   view.setUint16(2, key.request)
+  view.setUint8(4, key.isStored ? 1 : 0)
   view.setUint32(5, key.oldVersion)
   view.setUint32(9, key.version)
   view.setUint32(13, name.length)
@@ -113,6 +129,10 @@ export function parseMessage(message: Bytes): ServerMessage {
     }
     case keys:
       return { type: 'keys', keys: parseKeys(message, view) }
+    case keyAnswer:
+      return { type: 'keyAnswer', isDone: view.getUint16(2) === 1, request: view.getUint16(4) }
+    case broadcast:
+      return { type: 'broadcast', data: message.subarray(headLengths.broadcast) }
     case error:
       return { type: 'error', code: view.getUint16(2), text: decoder.decode(message.subarray(4)) }
     default:

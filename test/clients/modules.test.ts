@@ -1,0 +1,177 @@
+import assert from 'node:assert/strict'
+import { after, test, type TestContext } from 'node:test'
+import { sign } from 'hono/jwt'
+import { enroll } from '../support/assembly.ts'
+import { ChatClient, invite } from '../support/chat-client.ts'
+import { createDatabase } from '../support/database.ts'
+import { manage } from '../support/manage.ts'
+import { createMeetingFixture } from '../support/meeting-fixture.ts'
+import { importModule, outcomeOf } from '../support/modules.ts'
+import { apiSecret, jwtSecret } from '../support/presence-client.ts'
+import { secretMotion, secretRules } from '../support/secret-vote.ts'
+import { startPlenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
+
+const db = await createDatabase()
+const { sql } = db
+const plenum = await startPlenum({
+  database: db.url,
+  poll: 0.2,
+  flags: ['-chat', '-document', '-document-maxsize', '1', '-topic', 'local:', '-topic-publish', '#'],
+  env: { PLENUM_DOCUMENT_USER: 'app', PLENUM_DOCUMENT_PASSWORD: apiSecret, PLENUM_TOPIC_JWTKEY: jwtSecret },
+})
+after(async () => {
+  await plenum.kill()
+  await db.drop()
+})
+
+const paths = { meeting: '/ws/meeting', chat: '/ws/chat', document: '/socket', topics: '/ws/topics' }
+const modules = Object.fromEntries(
+  await Promise.all(Object.keys(paths).map(async (door) => [door, await importModule(door)])),
+)
+
+function connect(t: TestContext, door: keyof typeof paths, options: object) {
+  const client = modules[door].connect({ url: plenum.socketUrl(paths[door]), ...options })
+  t.after(() => client.leave())
+  return client
+}
+
+async function reaches(client, phase: string) {
+  await until(`it is ${phase}`, () => client.state.phase === phase)
+  return client
+}
+const endingOf = async (client): Promise<string> => (await reaches(client, 'ended')).state.ending
+
+test('each module is served with its types, and needs a url where no server has served it', async () => {
+  for (const door of Object.keys(paths)) {
+    assert.match((await plenum.get(`/${door}/client.js`)).headers['content-type'], /javascript/)
+    assert.match((await plenum.get(`/${door}/client.d.ts`)).body, /function connect/)
+    const options = { meeting: 1, key: 'k'.repeat(54), id: 'sheet' }
+    assert.throws(() => modules[door].connect(options), /connect\(\) needs a url/)
+  }
+})
+
+test('a chair holds a plain meeting, and a late command misses the next poll', async (t) => {
+  const meeting = await createMeetingFixture(sql, plenum, 2)
+  const [chair, member] = [0, 1].map((n) =>
+    connect(t, 'meeting', { meeting: meeting.id, key: meeting.key(n) }),
+  )
+  await reaches(member, 'online')
+  assert.equal(await outcomeOf(member.open()), 'notPermitted')
+  await chair.open()
+  assert.deepEqual([chair.details.state, chair.people.size], ['open', 2])
+  const tea = { question: 'Tea?', answers: ['Yes', 'No'], minutes: 5 }
+  await chair.newPoll(tea)
+  const first = chair.poll
+  await chair.abortPoll(first)
+  await chair.newPoll({ ...tea, question: 'Coffee?' })
+  for (const late of [member.vote(first, 0), chair.endPoll(first), chair.abortPoll(first)])
+    assert.notEqual(await outcomeOf(late), 'done')
+  assert.deepEqual(chair.poll.tally, [0, 0])
+  await chair.send({ type: 'endpoll' })
+  assert.equal(await outcomeOf(chair.send({ type: 'endpoll' })), 'noPoll')
+
+  const frames = []
+  chair.onframe = (frame) => frames.push(frame)
+  await chair.send({ type: 'present', search: meeting.name(1) })
+  assert.equal(frames.find(({ type }) => type === 'present').data.count, 1)
+  await chair.kick(meeting.user(1), { canRejoin: true })
+  assert.equal(await endingOf(member), 'kicked')
+  assert.equal(await outcomeOf(member.say('Hello?')), 'ended')
+  await meeting.join(0)
+  assert.equal(await endingOf(chair), 'takenOver')
+})
+
+test("a secret ballot is refused, naming Plenum's page and no key", async (t) => {
+  const meeting = await createMeetingFixture(sql, plenum, 5)
+  const all = [0, 1, 2, 3, 4]
+  await enroll(sql, meeting, all)
+  const [chair, ...others] = all.map((n) =>
+    connect(t, 'meeting', { meeting: meeting.id, key: meeting.key(n) }),
+  )
+  for (const other of others) await reaches(other, 'online')
+  for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }, secretMotion])
+    await chair.send(command)
+  await assert.rejects(chair.vote(chair.poll, 0), {
+    code: 'secret',
+    message: `A secret ballot is cast on Plenum's own page: ${plenum.url(`/meeting/${meeting.id}/KEY`)}`,
+  })
+})
+
+test('a wrong key ends a meeting and a chat, and a handle is refused at once', async (t) => {
+  assert.equal(await endingOf(connect(t, 'meeting', { meeting: 1, key: 'k'.repeat(54) })), 'notAllowed')
+  assert.throws(() => connect(t, 'meeting', { meeting: 1, key: `handle-${'k'.repeat(47)}` }), /no handle/)
+  const chat = connect(t, 'chat', { key: 'unknown' })
+  assert.deepEqual([await outcomeOf(chat.say('Hello')), await endingOf(chat)], ['ended', 'key'])
+})
+
+test('a chat gives as much history as was asked for, and a refused line holds up no other', async (t) => {
+  const ann = await new ChatClient(plenum, await invite(sql, 'Ann', 1)).joined()
+  for (const text of ['one', 'two']) ann.say(text)
+  await ann.hears('two')
+  const key = await invite(sql, 'Bob', 1)
+  const chats = [{}, { limit: 1 }, { limit: 0 }].map((options) => connect(t, 'chat', { key, ...options }))
+  const heard = chats.map(() => [])
+  for (const [n, chat] of chats.entries()) chat.onmessage = ({ message }) => heard[n].push(message)
+  await until('all are live', () => chats.every(({ state }) => state.isLive))
+  assert.deepEqual(await Promise.all([' ', 'three'].map((text) => outcomeOf(chats[0].say(text)))), [
+    'refused',
+    'done',
+  ])
+  await until('it has come', () => heard.every((texts) => texts.includes('three')))
+  assert.deepEqual(heard, [['one', 'two', 'three'], ['two', 'three'], ['three']])
+})
+
+test("a document's appends, keys and broadcasts", async (t) => {
+  const open = (options = {}) => reaches(connect(t, 'document', { id: 'plan', ...options }), 'online')
+  const [ann, bob] = [await open(), await open()]
+  const appends = [ann.append('ab'), ann.append('cd'), bob.append('xy'), bob.append('z')]
+  const outcomes = (await Promise.all(appends.map(outcomeOf))).join()
+  assert.match(outcomes, /^(done,done,conflict,conflict|conflict,conflict,done,done)$/)
+  assert.equal(await outcomeOf(ann.append(new Uint8Array(2 ** 20))), 'tooLarge')
+
+  const stored = { isStored: true }
+  await Promise.all([
+    ann.setKey('title', 'A', stored),
+    ann.setKey('title', 'B', stored),
+    ann.setKey('cursor', '1'),
+  ])
+  const late = await open({ offset: 1 })
+  assert.deepEqual(Object.fromEntries(late.keys), { title: 'B', cursor: '1' })
+  assert.equal(late.length, ann.length)
+  await until('bob has the keys', () => bob.keys.size === 2)
+  const rivals = [late.setKey('title', 'C', stored), bob.setKey('title', 'D', stored)]
+  assert.deepEqual((await Promise.all(rivals.map(outcomeOf))).sort(), ['conflict', 'done'])
+  ann.leave()
+  await until('her cursor is gone', () => !bob.keys.has('cursor'))
+  await bob.setKey('cursor', '2')
+
+  const broadcast = new Promise((resolve) => (late.onbroadcast = resolve))
+  assert.ok(bob.broadcast('look'))
+  assert.equal(Buffer.from(await broadcast).toString(), 'look')
+  await manage(plenum, { method: 'deleteDocument', documentID: 'plan' }, { user: 'app', password: apiSecret })
+  assert.equal(await endingOf(bob), 'gone')
+})
+
+test('topics renew a token that expires, follow other patterns, and end without a token', async (t) => {
+  const tokenFor = (seconds: number) =>
+    sign({ exp: Math.ceil(Date.now() / 1000) + seconds, topics: ['club.#'], publish: ['club.#'] }, jwtSecret)
+  let tokens = 0
+  const reader = connect(t, 'topics', {
+    topics: ['club.news'],
+    token: () => tokenFor(tokens++ === 0 ? 2 : 3600),
+  })
+  const heard = []
+  reader.onmessage = ({ topic }) => heard.push(topic)
+  const once = connect(t, 'topics', { topics: ['club.news'], token: await tokenFor(2) })
+  assert.equal(await endingOf(once), 'expired')
+  await until('it has a new token', () => tokens === 2 && reader.state.phase === 'online')
+  for (const topic of ['club.boats', 'club.news']) await reader.publish(topic, {})
+  assert.equal(await outcomeOf(reader.publish('other', {})), 'refused')
+  await until('it has come', () => heard.length === 1)
+  reader.follow(['#'])
+  await reader.publish('club.boats', {})
+  await until('that has come', () => heard.length === 2)
+  assert.deepEqual([heard, reader.state.topics], [['club.news', 'club.boats'], ['club.#']])
+  assert.equal(await endingOf(connect(t, 'topics', { topics: ['#'] })), 'token')
+})

@@ -38,7 +38,12 @@ async function openDoors(t: TestContext) {
     plenum,
     clients,
     random,
-    async connect(door: string, path: string, optionsOf: (n: number) => object | Promise<object>) {
+    async connect(
+      this: void,
+      door: string,
+      path: string,
+      optionsOf: (n: number) => object | Promise<object>,
+    ) {
       const { connect } = await importModule(door)
       const options = await Promise.all(proxies.map(async (_, n) => await optionsOf(n)))
       clients.push(
@@ -46,7 +51,7 @@ async function openDoors(t: TestContext) {
       )
     },
     /** Calls `act` at each step, and returns how each of its commands has ended. */
-    async play(act: (client, step: number) => Promise<unknown>): Promise<string[]> {
+    async play(this: void, act: (client, step: number) => Promise<unknown>): Promise<string[]> {
       await allOnline()
       const outcomes: Promise<string>[] = []
       for (let step = 0; step < steps; step++) {
@@ -73,7 +78,7 @@ async function openDoors(t: TestContext) {
 const listen = (clients, read) =>
   clients.map((client) => {
     const heard = []
-    client.onmessage = (one) => heard.push(read(one))
+    Object.assign(client, { onmessage: (one) => heard.push(read(one)) })
     return heard
   })
 

@@ -112,7 +112,8 @@ test('a chat gives as much history as was asked for, and a refused line holds up
   const key = await invite(sql, 'Bob', 1)
   const chats = [{}, { limit: 1 }, { limit: 0 }].map((options) => connect(t, 'chat', { key, ...options }))
   const heard = chats.map(() => [])
-  for (const [n, chat] of chats.entries()) chat.onmessage = ({ message }) => heard[n].push(message)
+  for (const [n, chat] of chats.entries())
+    Object.assign(chat, { onmessage: ({ message }) => heard[n].push(message) })
   await until('all are live', () => chats.every(({ state }) => state.isLive))
   assert.deepEqual(await Promise.all([' ', 'three'].map((text) => outcomeOf(chats[0].say(text)))), [
     'refused',
@@ -162,7 +163,7 @@ test('topics renew a token that expires, follow other patterns, and end without 
     token: () => tokenFor(tokens++ === 0 ? 2 : 3600),
   })
   const heard = []
-  reader.onmessage = ({ topic }) => heard.push(topic)
+  Object.assign(reader, { onmessage: ({ topic }) => heard.push(topic) })
   const once = connect(t, 'topics', { topics: ['club.news'], token: await tokenFor(2) })
   assert.equal(await endingOf(once), 'expired')
   await until('it has a new token', () => tokens === 2 && reader.state.phase === 'online')

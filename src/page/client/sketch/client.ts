@@ -93,7 +93,8 @@ export class SketchClient {
     shared.onstate = (state) => this.#follow(state)
     shared.ondata = (data) => this.#take(data)
     shared.onkeys = (keys) => this.#hearKeys(keys)
-    shared.onerror = (fault) => this.#update({ fault })
+    const onerror: typeof shared.onerror = (fault) => this.#update({ fault })
+    Object.assign(shared, { onerror })
     this.#document = shared
     this.#follow(shared.state)
   }

@@ -8,6 +8,27 @@ import { isFinal, leavingCode, lostCode, subprotocol } from '../../live/protocol
 import type { Command, Frame, Line, Welcome } from '../../live/protocol.ts'
 import type * as api from './api.ts'
 
+/** The frames that the client follows. Others only pass through. */
+type Followed = Extract<
+  Frame,
+  {
+    type:
+      | 'welcome'
+      | 'meeting'
+      | 'users'
+      | 'adduser'
+      | 'removeuser'
+      | 'poll'
+      | 'pollend'
+      | 'messages'
+      | 'message'
+      | 'ack'
+      | 'error'
+      | 'disconnect'
+      | 'longvote'
+  }
+>
+
 const lookEveryMs = 1000
 /** Without a poll's id these would go for whichever runs when they arrive. */
 const onRunningPoll = ['vote', 'endpoll', 'abortpoll', 'extendpoll', 'openurn']
@@ -128,12 +149,12 @@ export class Meeting implements api.Meeting {
   }
 
   #heard(frame: Frame): void {
-    this.#take(frame)
+    this.#take(frame as Followed)
     this.onframe?.(frame)
     this.#sendDue()
   }
 
-  #take(frame: Frame): void {
+  #take(frame: Followed): void {
     switch (frame.type) {
       case 'welcome':
         this.#greeting = frame.data

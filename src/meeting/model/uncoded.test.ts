@@ -45,6 +45,7 @@ const here = 'Present or represented: 41 of 250 (16.4 %), 3 of them represented;
 const by = '20 of 31 (64.5 %), 21 needed of '
 /** As releases have stored them. */
 const ofAssembly = [
+  'The urn is not in the backup from which the server was restored: the vote has no result',
   'Members on the roll: 250',
   "Organisers' log, 2027-03-14 18:00:05 UTC, command plenum: links exported",
   "Organisers' log, 2027-03-14 18:00:05 UTC, organiser Kim: link replaced: Bob",

@@ -162,6 +162,8 @@ test("on a site's database, erase takes only a meeting that the site has deleted
   await sql`truncate membership_meeting cascade`
   const site = await contents(sql, 'public')
   assert.equal((await erase()).code, 0)
+  // The server may have stopped before the rewrites that the count owes. Those rows name only tables.
+  await sql`delete from plenum.owed_rewrite`
   assert.deepEqual(Object.keys(await contents(sql, 'plenum')).sort(), [
     'plenum.cluster',
     'plenum.lease',

@@ -642,7 +642,7 @@ test('all meetings are polled in one query, and a lost database is reported once
     }),
   )
 
-  await t.test('each poller run is one query, however many meetings there are', async () => {
+  async function watchThreeRuns() {
     await own.sql`select pg_stat_statements_reset()`
     const begun = performance.now()
     await until('the poller has run three times', async () => {
@@ -654,7 +654,14 @@ test('all meetings are polled in one query, and a lost database is reported once
       select query, calls::int from pg_stat_statements
       where dbid = (select oid from pg_database where datname = current_database())
         and query not like '%pg_stat_statements%'`
-    const looks = (performance.now() - begun) / 1000 / pollSeconds
+    return { statements, looks: (performance.now() - begun) / 1000 / pollSeconds }
+  }
+
+  await t.test('each poller run is one query, however many meetings there are', async () => {
+    const first = await watchThreeRuns()
+    // A round of the upkeep is not the poller's, and is rare enough to miss the next three runs.
+    const metUpkeep = first.statements.some(({ query }) => /owed_rewrite|secret_period|region/.test(query))
+    const { statements, looks } = metUpkeep ? await watchThreeRuns() : first
     const onSite = statements.filter(({ query }) => query.includes('membership_'))
     assert.equal(onSite.length, 1, JSON.stringify(onSite))
     assert.ok(onSite[0] && onSite[0].calls >= 2 && onSite[0].calls <= looks + 1, `${onSite[0]?.calls} calls`)

@@ -36,8 +36,24 @@ function copiesIn(keys: readonly string[]): Map<string, number> {
   return copies
 }
 
+/** The few paragraphs that another was moved past. They may as well have been struck or changed, and added anew beyond it. */
+function passedIn({ before, after, changes }: Comparison): string[] {
+  const sizeOf = ({ from, to, start, end }: Run): number => Math.max(to - from, end - start)
+  const struckBy = new Map(changes.flatMap((run) => before.slice(run.from, run.to).map((key) => [key, run])))
+  return changes.flatMap((adding) =>
+    Array.from(new Set(after.slice(adding.start, adding.end).map((key) => struckBy.get(key)))).flatMap(
+      (striking) => {
+        if (!striking) return []
+        const [from, to] = [Math.min(adding.to, striking.to), Math.max(adding.from, striking.from)]
+        return to - from <= Math.max(sizeOf(adding), sizeOf(striking)) ? before.slice(from, to) : []
+      },
+    ),
+  )
+}
+
 /** The paragraphs of which nobody can tell which copy is which: their number has changed, or something was moved or put between them. */
-function confusableIn({ before, after, changes }: Comparison): Set<string> {
+function confusableIn(comparison: Comparison): Set<string> {
+  const { before, after, changes } = comparison
   const [had, has] = [copiesIn(before), copiesIn(after)]
   const struck = new Set(changes.flatMap(({ from, to }) => before.slice(from, to)))
   const isReordered = changes.some(({ start, end }) => after.slice(start, end).some((key) => struck.has(key)))
@@ -47,6 +63,7 @@ function confusableIn({ before, after, changes }: Comparison): Set<string> {
   return new Set([
     ...before.filter((key) => had.get(key) !== has.get(key) || (isReordered && had.get(key) !== 1)),
     ...parted.flatMap(({ to }) => before[to] ?? []),
+    ...passedIn(comparison),
   ])
 }
 

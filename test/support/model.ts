@@ -19,6 +19,7 @@ export interface Poll {
   answers: string[]
   votes: Map<number, number>
   ended: boolean
+  isWaitTold?: true
 }
 
 export interface PollSum {
@@ -126,7 +127,25 @@ export function act(model: Model, ...actions: Action[]): void {
     model.present.size > 0 &&
     [...model.present.keys(), ...model.asleep].every((id) => poll.votes.has(id))
   if (allVoted) endPoll(model, poll, 'All attendees have voted, poll has completed.')
+  else if (poll) tellWaiting(model, poll)
   if (model.state === 'finished' && model.present.size === 0) model.state = 'closed'
+}
+
+function awaitedNames(model: Model, poll: Poll): string[] {
+  const awaited = [...model.present.keys(), ...model.asleep].filter((id) => !poll.votes.has(id))
+  return awaited.map((id) => nameOf(model, id)).toSorted()
+}
+
+function tellWaiting(model: Model, poll: Poll): void {
+  const { present } = model
+  const isAnyConnected = present.values().some((connection) => connection !== null)
+  if (poll.isWaitTold || !isAnyConnected || !present.keys().every((id) => poll.votes.has(id))) return
+  poll.isWaitTold = true
+  const names = awaitedNames(model, poll)
+  record(
+    model,
+    `Everybody who is connected has voted. The poll waits for ${names.length} more, unless an admin sends /end: ${names.join(', ')}`,
+  )
 }
 
 export function pollOf(model: Model): Poll | undefined {
@@ -237,7 +256,7 @@ function conduct(model: Model, by: Person, action: AdminCommand, refuse: Refuse)
 
 type Refuse = (text: string | null) => void
 
-function say(model: Model, { id }: Person, given: unknown, refuse: Refuse): void {
+function say(model: Model, { id, name, admin }: Person, given: unknown, refuse: Refuse): void {
   if (typeof given !== 'string') return refuse(null)
   // oxlint-disable-next-line no-control-regex -- control characters are what it is about
   const text = given.replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, '').trim()
@@ -246,7 +265,12 @@ function say(model: Model, { id }: Person, given: unknown, refuse: Refuse): void
   const plain = (value: string): string => value.replace(/\s+/g, '').toLowerCase()
   if (marks.some((mark) => plain(mark) === plain(text)))
     return refuse('This text is reserved for the meeting record')
-  record(model, text, id)
+  if (!admin || text !== '/end') return record(model, text, id)
+  const poll = pollOf(model)
+  if (!poll) return refuse('There is no active poll')
+  const skipped = awaitedNames(model, poll)
+  if (skipped.length > 0) record(model, `${name} ends the poll without the votes of: ${skipped.join(', ')}`)
+  endPoll(model, poll, 'Poll has completed')
 }
 
 function vote(model: Model, { id, name }: Person, given: Command & { type: 'vote' }, refuse: Refuse): void {

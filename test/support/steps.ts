@@ -79,6 +79,7 @@ export const steps: fc.Arbitrary<Step> = fc.oneof(
       minutes: mostly(of(5, 1, 120), of(0, -1, 1.5, 121, '5', null)),
     }),
   },
+  { weight: 2, arbitrary: step('say', { text: of('/end', ' /end\n', '/end now') }) },
   { weight: 2, arbitrary: step('abortpoll') },
   {
     weight: 3,

@@ -327,6 +327,7 @@ function carryOut(
     case 'abortPoll':
     case 'kick':
     case 'endPoll':
+    case 'endByMessage':
     case 'markGone':
     case 'extendPoll':
     case 'ballot':

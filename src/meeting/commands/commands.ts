@@ -46,6 +46,7 @@ import {
   startWithoutSleepers,
   withoutMarked,
 } from './going-on.ts'
+import { nameSkipped } from './waiting.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -57,6 +58,8 @@ export type Command =
   | { type: 'finish' }
   | { type: 'newPoll'; draft: PollDraft | Rejection }
   | ({ type: 'abortPoll' } & OfPoll)
+  /** An admin's message `/end`, on a page that has no button for it. */
+  | { type: 'endByMessage' }
   | { type: 'kick'; target: { member: MemberId; canRejoin: boolean } | Rejection }
 
 /** The additional commands of `plenum.v1`. */
@@ -116,6 +119,7 @@ export function authorise(
         : notPermitted
     }
     case 'endPoll':
+    case 'endByMessage':
     case 'markGone':
     case 'extendPoll':
     case 'open':
@@ -192,6 +196,11 @@ export function decide(
       return meeting.poll && awaitsHall(meeting, meeting.poll)
         ? refuse('hallAwaited')
         : endEarly(meeting, by, command, now)
+    case 'endByMessage':
+      if (meeting.assembly) return refuse('endElsewhere')
+      return meeting.poll
+        ? both(nameSkipped(meeting, by), endPoll(meeting.poll, 'ended', meeting, now))
+        : noPoll
     case 'markGone':
       return meeting.poll ? refuse('pollUnderWay') : markGoneBetween(meeting, by, command.gone)
     case 'extendPoll':

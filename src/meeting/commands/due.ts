@@ -8,6 +8,7 @@ import type { Attendee, Meeting } from '../model/view.ts'
 import { closingOf, endingAtDeadline, isFull } from '../parts/ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { endPoll } from './commands.ts'
+import { tellWaiting } from './waiting.ts'
 import { depart, leftLine } from '../model/departure.ts'
 import { isAnyVoterHere, awaitsHall } from '../voting/right.ts'
 import { hidesConnections, staysUntilCount } from '../parts/ballot/hidden-connections.ts'
@@ -68,6 +69,8 @@ export function due(
     const secret = poll.secret
     if (!isAwaiting && (secret ? isFull(poll) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
       return { names, change: endPoll(poll, 'voted', meeting, now) }
+    const waiting = tellWaiting(meeting, poll)
+    if (waiting) return { names, change: waiting }
   }
   const closesAt = closingTime(meeting, closeAfterMs)
   if (closesAt === null || closesAt > now || postponed.has(closing)) return null

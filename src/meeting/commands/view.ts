@@ -236,6 +236,8 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
     case 'said':
       meeting.lastLine = { id: fact.lines.at(-1)?.id ?? meeting.lastLine.id, time: fact.time }
       meeting.lacksOpening &&= !fact.lines.some(({ code }) => code === 'opened')
+      if (meeting.poll && fact.lines.some(({ code }) => code === 'stillAwaited'))
+        meeting.poll.isWaitTold = true
       return hearLines(meeting, fact.lines)
     case 'assembly':
       return applyToAssembly(meeting, fact.fact, now)

@@ -224,6 +224,11 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     else if (command.type === 'sleep') {
       this.isAsleep = command.asleep
       if (id !== null) this.acknowledge(id)
-    } else this.#room?.command(this, command, id, as)
+    } else this.#room?.command(this, this.#endsPoll(command) ? { type: 'endByMessage' } : command, id, as)
+  }
+
+  #endsPoll(command: Command | V1Command | Question): boolean {
+    const isEnd = command.type === 'say' && command.text === '/end'
+    return isEnd && this.format === 'stock' && this.audiences.includes('admins')
   }
 }

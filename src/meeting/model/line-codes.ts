@@ -175,6 +175,10 @@ export const lineCodes = {
 
   pollOpened: asked('A new poll has been posted for {question}'),
   pollExtended: poll('Minutes by which this poll lasts longer: {minutes:n}'),
+  stillAwaited: poll(
+    'Everybody who is connected has voted. The poll waits for {count:n} more, unless an admin sends /end: {people:list}',
+  ),
+  endedWithout: poll('{by} ends the poll without the votes of: {people:list}'),
   allVoted: poll('All attendees have voted, poll has completed.'),
   pollEnded: poll('Poll has completed'),
   pollAborted: result('The current poll has been aborted'),

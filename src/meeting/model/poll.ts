@@ -30,6 +30,8 @@ type Running = {
   isPastDeadline?: boolean
   /** Set once it is stored that the deadline has passed. A plain poll has neither this nor the next two. */
   isTimeUp?: true
+  /** Whether a line has said for whom it waits. */
+  isWaitTold?: boolean
   /** When the poll was read from the database, as after a restart. */
   loadedAt?: Millis
   /** The members whose votes it waits for, although they are not in the ledger yet. */
@@ -49,7 +51,7 @@ export type PlainTerms = Omit<QuestionTerms, 'kind' | 'census'> & { kind: 'plain
 export type Poll = Question | (Running & PlainTerms)
 
 /** A running poll as plain data, as it is loaded and sent between nodes. A plain poll has no `assembly`. */
-export type PackedPoll = Pick<Running, 'id' | 'question' | 'answers'> & {
+export type PackedPoll = Pick<Running, 'id' | 'question' | 'answers' | 'isWaitTold'> & {
   endsInMs: number
   votes: [MemberId, Choice][]
   assembly?: PackedQuestion

@@ -257,6 +257,14 @@ export const refusalCodes = {
     'This is a secret ballot. Vote at {page}',
     "what the site's page gets in its place with `-publicurl`: the address is that of the member's own page",
   ),
+  endElsewhere: forClients(
+    'This meeting has rules: open it on the page of Plenum to end a vote',
+    "an admin's message [`/end`](../clients/protocol.md#polls) in a meeting with rules",
+  ),
+  endAt: forClients(
+    'This meeting has rules. End the vote at {page}',
+    "what the site's page gets in its place with `-publicurl`",
+  ),
   electionElsewhere: forPeople(
     'This is an election: open this meeting on the page of Plenum to vote',
     '`vote` in an [election](../clients/assembly-protocol.md#elections) with an index in place of a list',

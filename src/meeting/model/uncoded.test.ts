@@ -46,6 +46,8 @@ const by = '20 of 31 (64.5 %), 21 needed of '
 /** As releases have stored them. */
 const ofAssembly = [
   'The urn is not in the backup from which the server was restored: the vote has no result',
+  'Everybody who is connected has voted. The poll waits for 2 more, unless an admin sends /end: Ada, Bob',
+  'Kim ends the poll without the votes of: Ada, Bob',
   'Members on the roll: 250',
   "Organisers' log, 2027-03-14 18:00:05 UTC, command plenum: links exported",
   "Organisers' log, 2027-03-14 18:00:05 UTC, organiser Kim: link replaced: Bob",

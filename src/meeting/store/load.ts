@@ -108,6 +108,8 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
       (select json_agg(b.member_id) from plenum.ban b where b.meeting_id = m.id) banned,
       (select json_build_object('id', o.id, 'question', o.question, 'answers', o.answers,
           'endsInMs', extract(epoch from o.closes_at - now()) * 1000,
+          'isWaitTold', (select c.code = 'stillAwaited' from plenum.line c
+            where c.meeting_id = m.id and c.code in ('pollOpened', 'stillAwaited') order by c.line_id desc limit 1) is true,
           'votes', coalesce((select json_agg(json_build_array(v.member_id, coalesce(to_json(v.answer), to_json(v.choices))))
             from plenum.vote v where v.poll_id = o.id), '[]'), 'asked', ${storedQuestion(sql)})
         from plenum.poll o where o.meeting_id = m.id and o.ended_at is null) poll,
@@ -169,10 +171,12 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
 })
 
 const pollFrom = ({
+  isWaitTold,
   asked,
   ...poll
 }: Exclude<MeetingRow['poll'], null>): Exclude<StoredMeeting['poll'], null> => ({
   ...folded(poll),
+  ...(isWaitTold && { isWaitTold }),
   ...(asked && { assembly: questionFrom(asked) }),
 })
 

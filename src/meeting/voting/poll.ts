@@ -76,6 +76,7 @@ export function packPoll(poll: Poll, now: Millis): PackedPoll {
     answers,
     votes: cast.map(({ member, answer }) => [member, answer]),
     endsInMs: endsAt - now,
+    ...(poll.isWaitTold && { isWaitTold: true }),
   }
   if (poll.kind === 'plain') return packed
   const assembly: PackedQuestion = {

@@ -17,12 +17,22 @@ export const papersMinutes = 60
 export const whereToVote = 'Where do I vote?'
 export const voteElsewhere = refuse('secretElsewhere')
 
+const withAddress = {
+  secretElsewhere: 'secretAt',
+  electionElsewhere: 'electionAt',
+  endElsewhere: 'endAt',
+} as const
+
 /** Adds the address of the member's own page, if known, to a rejection that points there (see also `marksRefusal`). */
 export function withPage(rejection: Rejection, page: string | null): Rejection {
   const { code, reason } = rejection
-  if (page === null || (code !== 'secretElsewhere' && code !== 'electionElsewhere')) return rejection
+  if (
+    page === null ||
+    (code !== 'secretElsewhere' && code !== 'electionElsewhere' && code !== 'endElsewhere')
+  )
+    return rejection
   // The address has the member's key in it, which must not become a label.
-  return { ...refuse(code === 'secretElsewhere' ? 'secretAt' : 'electionAt', { page }), reason }
+  return { ...refuse(withAddress[code], { page }), reason }
 }
 
 /** Returns the initial state of a secret vote. `minutes` includes the time for issuing papers. */

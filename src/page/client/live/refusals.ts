@@ -17,6 +17,8 @@ const misunderstood: Record<CodeFor<'clients'>, true> = {
   invalidAnswer: true,
   rulesNotObject: true,
   secretAt: true,
+  endElsewhere: true,
+  endAt: true,
   electionAt: true,
   rankedMajority: true,
   noUnranked: true,

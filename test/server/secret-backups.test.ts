@@ -93,6 +93,19 @@ async function stop(node: Association): Promise<void> {
   await club.db.sql`update plenum.offsite set next_at = now()`
 }
 
+/** Waits until the clock has seen the gap. A vote that a test ends within it would count as interrupted. */
+async function startAndLetClockLook(given: string[]): Promise<void> {
+  const { sql } = club.db
+  await sql`update plenum.long_clock set seen_at = now() - interval '10 seconds'`
+  const [{ now }] = await sql`select now()`
+  await club.start(given)
+  await until(
+    'the clock has looked',
+    async () => (await sql`select from plenum.long_clock where seen_at >= ${now}`).length > 0,
+    20_000,
+  )
+}
+
 const isForgotten = (vote, where?: string) => async () => (await holding(vote, where)).length === 0
 const undeletable = async () =>
   (await club.ok('GET', '/needs')).find(({ kind }) => kind === 'undeletable')?.values.place
@@ -134,7 +147,7 @@ test('a server that is stopped right after a count leaves no answers in its fold
   const vote = await onlyTotals()
   await vote.cast(bo, 1)
   await stop(club)
-  await club.start([...flags, '-poll', '2'])
+  await startAndLetClockLook([...flags, '-poll', '2'])
   const inFolder = async () => (await holding(vote)).filter((name) => name.startsWith(folder))
   assert.notDeepEqual(await inFolder(), [])
   await vote.end()
@@ -288,7 +301,7 @@ test('a backup that nothing has replaced is reported, also once its folder is ou
   const [{ owner }] = await listShelved(folder)
   const mark = join(folder, `.${owner}.attempts`)
   await writeFile(mark, `1 ${2 ** 30}`)
-  await club.start(flags)
+  await startAndLetClockLook(flags)
   await vote.end()
   await eventually('the folder is reported', async () => (await undeletable()) === 'local')
   // A stop would make the backup.

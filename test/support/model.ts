@@ -19,7 +19,6 @@ export interface Poll {
   answers: string[]
   votes: Map<number, number>
   ended: boolean
-  isWaitTold?: true
 }
 
 export interface PollSum {
@@ -139,8 +138,11 @@ function awaitedNames(model: Model, poll: Poll): string[] {
 function tellWaiting(model: Model, poll: Poll): void {
   const { present } = model
   const isAnyConnected = present.values().some((connection) => connection !== null)
-  if (poll.isWaitTold || !isAnyConnected || !present.keys().every((id) => poll.votes.has(id))) return
-  poll.isWaitTold = true
+  const last = model.lines.findLast(
+    ({ from, text }) => from === null && /^(A new poll|Everybody who is connected)/.test(text),
+  )
+  const isTold = last?.text.startsWith('Everybody')
+  if (isTold || !isAnyConnected || !present.keys().every((id) => poll.votes.has(id))) return
   const names = awaitedNames(model, poll)
   record(
     model,

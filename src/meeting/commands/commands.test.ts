@@ -40,6 +40,7 @@ function judge(meeting: Meeting, by: Attendee, command: Command): Change | Rejec
     case 'finish':
     case 'newPoll':
     case 'abortPoll':
+    case 'endByMessage':
     case 'kick':
       return decide(meeting, by, command, now)
   }

@@ -1,5 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import type { Histogram } from '../src/edge/metrics/histogram.ts'
+import type { Guest } from './crowd.ts'
 
 export type Target = { port: number } | { socketPath: string }
 
@@ -77,6 +78,8 @@ export class Client {
   /** With a long history, the join is complete when this line arrives. */
   readonly #historyEnd: number
   #joined = false
+  readonly #wantsAcks: boolean
+  #said = 0
   /** The highest id seen. The client requests the history after it. */
   cursor: number
   /** When it began to connect, and when the first frame and the whole history arrived (microseconds). */
@@ -94,7 +97,7 @@ export class Client {
   connects = 0
 
   constructor(
-    given: { index: number; path: string; room: number; first: number; historyEnd: number; target: Target },
+    given: Guest & { target: Target },
     listeners: Listeners,
   ) {
     this.index = given.index
@@ -104,6 +107,7 @@ export class Client {
     this.cursor = given.first
     this.after = given.first
     this.#historyEnd = given.historyEnd
+    this.#wantsAcks = given.wantsAcks ?? false
     this.#listeners = listeners
   }
 
@@ -131,7 +135,7 @@ export class Client {
         },
       },
     })
-    const isV1 = this.#listeners.event !== undefined
+    const isV1 = this.#wantsAcks || this.#listeners.event !== undefined
     socket.once('connect', () =>
       socket.write(request(this.path.replace('{first}', String(this.cursor)), isV1)),
     )
@@ -157,7 +161,8 @@ export class Client {
   }
 
   say(length: number): void {
-    this.send(`{"type":"message","message":"${stampedText(this.index, length)}"}`)
+    const id = this.#wantsAcks ? `"id":"${this.#said++}",` : ''
+    this.send(`{"type":"message",${id}"message":"${stampedText(this.index, length)}"}`)
   }
 
   pause(): void {

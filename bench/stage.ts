@@ -248,10 +248,10 @@ export class Stage {
   }
 
   /** Lets the members of a meeting in, and waits until each has the lines about all arrivals. */
-  async gather({ port }: Pick<Server, 'port'>, meeting: Meeting): Promise<Crowd> {
+  async gather({ port }: Pick<Server, 'port'>, meeting: Meeting, wantsAcks = false): Promise<Crowd> {
     const crowd = this.crowd({ port })
     const first = await this.lastId(meeting.id)
-    const guests = guestsOf(meeting, first)
+    const guests = guestsOf(meeting, first).map((guest) => ({ ...guest, wantsAcks }))
     // The chair comes first: pgeu-meetingserver opens a database connection for everybody who finds a meeting empty.
     await crowd.connect(guests.slice(0, 1))
     if (guests.length > 1) await crowd.connect(guests.slice(1))

@@ -15,7 +15,7 @@ import { defaultStress, document, documentRate, documentSize } from './document.
 import { election, electionCpu, electionWhole } from './election.ts'
 import { emptyRequest } from './empty-request.ts'
 import { evenings } from './evening.ts'
-import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
+import { bigRoom, busyRoom, fanOut, fanOutV1, slowReaders } from './fan-out.ts'
 import { firstBallot } from './first-ballot.ts'
 import { growth } from './growth.ts'
 import { leftovers, stalledDocument, stalledRecord } from './held-memory.ts'
@@ -60,6 +60,7 @@ import { signIn } from './sign-in.ts'
 export const usualScenarios = (stress = defaultStress): Scenario[] => [
   start,
   fanOut,
+  fanOutV1,
   bigRoom,
   busyRoom,
   hotRoom,
@@ -83,7 +84,8 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   documentSize,
   ...topics,
   emptyRequest,
-  topicPublish,
+  topicPublish('topic-publish', 25),
+  topicPublish('topic-publish-100', 100),
   presenceSend,
   presenceCrowd,
   presenceEvents,

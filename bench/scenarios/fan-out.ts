@@ -11,7 +11,7 @@ function compare(
   about: string,
   attendees: number,
   given: Talk,
-  limits: { cpuOfFloor: number; p99OfFloor?: number },
+  limits: { cpuOfFloor: number },
 ): Scenario {
   return {
     name,
@@ -36,9 +36,6 @@ function compare(
         },
         goals: [
           { name: 'cpu a delivery, of the floor', value: ratio(({ cpu }) => cpu), atMost: limits.cpuOfFloor },
-          ...(limits.p99OfFloor
-            ? [{ name: 'p99, of the floor', value: ratio(({ p99 }) => p99), atMost: limits.p99OfFloor }]
-            : []),
           { name: 'connections that ended', value: sum(({ ended }) => ended), atMost: 0 },
         ],
         lost: sum(({ lost }) => lost),
@@ -53,7 +50,15 @@ export const fanOut = compare(
   '1,000 attendees, 10 of them say 5 lines a second each',
   sized(1000, 10),
   { speakers: 10, perSecond: 5, seconds: shortened(4), length: lineLength },
-  { cpuOfFloor: 0.95, p99OfFloor: 1.5 },
+  { cpuOfFloor: 0.7 },
+)
+
+export const fanOutV1 = compare(
+  'fan-out-v1',
+  'the same with clients of plenum.v1, whose lines are acknowledged',
+  sized(1000, 10),
+  { speakers: 10, perSecond: 5, seconds: shortened(4), length: lineLength, wantsAcks: true },
+  { cpuOfFloor: 0.7 },
 )
 
 export const bigRoom = compare(

@@ -120,13 +120,13 @@ async function serveWrites(stage: Stage): Promise<TopicServer> {
   }
 }
 
-export const topicPublish: Scenario = {
-  name: 'topic-publish',
-  about: `25 messages of 200 bytes are posted each second for ${users} readers; floors: nchan, if installed, and bare writes`,
+export const topicPublish = (name: string, perSecond: number): Scenario => ({
+  name,
+  about: `${perSecond} messages of 200 bytes are posted each second for ${users} readers; floors: nchan, if installed, and bare writes`,
   async play(stage) {
     const { nchan } = anchors
     const sides: { name: string; server: TopicServer; readers: Readers; played: Round[] }[] = []
-    for (const [name, start] of Object.entries({
+    for (const [side, start] of Object.entries({
       plenum: servePosts,
       'bare writes': serveWrites,
       ...(nchan && { nchan }),
@@ -137,12 +137,12 @@ export const topicPublish: Scenario = {
       await warmUp(server)
       await readers.connect(server.endpoint, users)
       // Finding a server's processes takes long enough to disturb a round.
-      sides.push({ name, server: { ...server }, readers, played: [] })
+      sides.push({ name: side, server: { ...server }, readers, played: [] })
     }
     for (let round = 0; round < rounds; round++) {
       await stage.passTurn()
       for (const { server, readers, played } of sides)
-        played.push(await talk(server, readers, { perSecond: 25, count: users, length: 200 }))
+        played.push(await talk(server, readers, { perSecond, count: users, length: 200 }))
     }
     const own = sides[0]?.played ?? []
     const figures: Record<string, number> = {}
@@ -158,4 +158,4 @@ export const topicPublish: Scenario = {
       }
     return { figures, goals, ...wrong(own) }
   },
-}
+})

@@ -3,7 +3,8 @@ import { cpuSeconds, total } from '../process.ts'
 import type { Outcome } from '../scenario.ts'
 import { bareGuests, type Stage } from '../stage.ts'
 
-export type Talk = { speakers: number; perSecond: number; seconds: number; length: number }
+/** With `wantsAcks` the clients speak `plenum.v1`. A peer does not have that, and gets stock clients. */
+export type Talk = { speakers: number; perSecond: number; seconds: number; length: number; wantsAcks?: true }
 export type Round = {
   cpu: number
   p50: number
@@ -51,7 +52,7 @@ export async function sideBySide(
   await bare.connect(bareGuests(attendees))
   const server = await stage.server()
   const meeting = await stage.meeting(attendees)
-  const crowd = await stage.gather(server, meeting)
+  const crowd = await stage.gather(server, meeting, given.wantsAcks === true && !stage.hasPeer)
 
   const ours: Round[] = []
   const floors: Round[] = []

@@ -19,6 +19,7 @@ function play({ ids = false, joined = true, ratePerSecond = 5 } = {}) {
   )
   const room = {
     say: (_: ChatClient, message: string, id: string | null) => void said.push(`${message} ${id}`),
+    send: (_: ChatClient, frames: Buffer) => socket.write([frames]),
     ended: (_: ChatClient, how: string) => void said.push(how),
     dismissed: (_: ChatClient, code: number) => void said.push(`dismissed ${code}`),
   }

@@ -26,6 +26,8 @@ export type ChatClientDeps = { ratePerSecond: () => number; clock: () => number;
 export type ChatClientRoom = {
   /** `id` is the client's command id, if it wants an acknowledgement. */
   say: (client: ChatClient, message: string, id: string | null) => void
+  /** Sends the client frames, in order with the room's broadcasts. */
+  send: (client: ChatClient, frames: Buffer) => void
   ended: (client: ChatClient, how: Ending) => void
   /** Called when the connection is ordered to close. */
   dismissed: (client: ChatClient, code: CloseCode) => void
@@ -83,7 +85,7 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     const { id, command } = text === null ? { id: null, command: refusals.notText } : parseRequest(text, ids)
     if (isRejection(command)) this.reply(isInTime ? command : refusals.tooFast, id)
     // Pings are answered even over the rate limit: a pong costs no more than a rejection.
-    else if (command.type === 'ping') this.socket.write([pongFrame(Date.now())])
+    else if (command.type === 'ping') this.#send(pongFrame(Date.now()))
     else if (!isInTime) this.reply(refusals.tooFast, id)
     else this.#joined.room.say(this, command.message, id)
   }
@@ -105,24 +107,24 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
   /** The client has read its history and is live. Later recoveries are not filtered by `since`. */
   caughtUp(): void {
     this.since = null
-    if (this.query.ids && !this.#live) this.socket.write([liveFrame])
+    if (this.query.ids && !this.#live) this.#send(liveFrame)
     this.#live = true
   }
 
   /** Reports that the line with this id was not stored, or may not have been. */
   reply(refusal: Rejection, id: string | null = null): void {
     this.#deps.metrics.rejected(refusal.reason)
-    this.socket.write([errorFrame(refusal, id)])
+    this.#send(errorFrame(refusal, id))
   }
 
   /** Acknowledges that the line with this id is stored. */
   acknowledge(id: string): void {
-    this.socket.write([ackFrame(id)])
+    this.#send(ackFrame(id))
   }
 
   /** Sends lines of the log, one frame each. */
   tell(lines: readonly string[]): void {
-    if (lines.length > 0) this.socket.write([lineFrames(lines, this.query.ids)])
+    if (lines.length > 0) this.#send(lineFrames(lines, this.query.ids))
   }
 
   /** Ends the connection; the code is null if it has already ended. */
@@ -131,5 +133,10 @@ export class ChatClient implements SocketHandlers, Listening<Audience, CloseCode
     this.#open = false
     this.#joined?.room.dismissed(this, code)
     this.socket.end(code)
+  }
+
+  /** Nothing is sent before the join. */
+  #send(frames: Buffer): void {
+    this.#joined?.room.send(this, frames)
   }
 }

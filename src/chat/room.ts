@@ -133,6 +133,10 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
     this.#room.push({ subscriber: client.socket.id, user: client.identity.user, message, id })
   }
 
+  send(client: ChatClient, frames: Buffer): void {
+    this.#replica.sendTo(client, frames)
+  }
+
   ended(client: ChatClient, how: Ending): void {
     if (!this.#replica.subscribers.has(client.socket.id)) return
     this.#log('chatEnded', client, how)
@@ -214,7 +218,6 @@ export class ChatRoom implements ChatClientRoom, FeedRoom {
   async #acknowledge(answers: readonly Answer[]): Promise<void> {
     // If this read fails, the lines are delivered late, but they are still stored.
     await this.#deps.feed.look().catch(() => undefined)
-    this.#replica.flush()
     for (const { subscriber, id } of answers) this.#replica.subscribers.get(subscriber)?.acknowledge(id)
   }
 

@@ -46,6 +46,8 @@ const prepared = new WeakMap<Fact, Told>()
 export const announcer: ReplicaRules<View, Fact, Audience, Fault, Listener, Buffer> = {
   apply,
   audiences: (_view, { behind }) => (behind === null ? audiences.live : audiences.reads),
+  // A writer's next append needs the answer to its last.
+  neverRests: true,
   changesAudience: () => false,
   tell,
   sums: [],

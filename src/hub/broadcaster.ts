@@ -1,4 +1,5 @@
 import { maxUnread, type Socket } from '../edge/sockets/socket.ts'
+import type { Rest } from './rest.ts'
 import type { Format, Subscriber } from './subscriber.ts'
 
 /** A message's bytes, or a function that fragments it for a subscriber's frame limit; null sends nothing. */
@@ -21,23 +22,29 @@ export type Entry<Audience extends string> = {
 const longBytes = 256 * 1024
 
 /**
- * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn. An
- * audience shares the same bytes. Call `flush` before changing subscribers or their audiences, so that a frame goes to
- * those who were subscribed when it was sent.
+ * Collects a room's frames in order and hands each socket its share in one write, at the end of the event-loop turn or of
+ * the room's rest. An audience shares the same bytes. Call `flush` before changing subscribers or their audiences, so that
+ * a frame goes to those who were subscribed when it was sent, and before writing to a socket directly.
  */
 export class Broadcaster<Audience extends string> {
   readonly #subscribers: ReadonlyMap<unknown, Subscriber<Audience>>
   readonly #flushed: (milliseconds: number, deliveries: number) => void
+  readonly #rest: Rest | null
   #queue: Entry<Audience>[] = []
   #scheduled: NodeJS.Immediate | null = null
 
-  /** `flushed` receives how long each flush took (milliseconds), and how many frames it handed to sockets. */
+  /**
+   * `flushed` receives how long each flush took (milliseconds), and how many frames it handed to sockets. Without `rest`
+   * nothing waits beyond its turn.
+   */
   constructor(
     subscribers: ReadonlyMap<unknown, Subscriber<Audience>>,
     flushed: (milliseconds: number, deliveries: number) => void,
+    rest: Rest | null = null,
   ) {
     this.#subscribers = subscribers
     this.#flushed = flushed
+    this.#rest = rest
   }
 
   /** `v1` is for subscribers of that format, `stock` for the others; null sends nothing. */
@@ -64,22 +71,23 @@ export class Broadcaster<Audience extends string> {
   flush(): void {
     if (this.#scheduled) clearImmediate(this.#scheduled)
     this.#scheduled = null
+    this.#rest?.cancel()
     const queue = this.#queue
     if (queue.length === 0) return
     this.#queue = []
     const begun = performance.now()
     const exceptions = exceptionsOf(queue)
     // An answer to one member must not cost a look at each of thousands.
-    const deliveries = queue.every(({ to }) => to === null)
-      ? writeOwn(exceptions)
-      : this.#writeAll(queue, exceptions)
+    const deliveries = hasBroadcast(queue) ? this.#writeAll(queue, exceptions) : writeOwn(exceptions)
     this.#flushed(performance.now() - begun, deliveries)
   }
 
   /** Returns the number of frames written. */
   #writeAll(queue: readonly Entry<Audience>[], exceptions: ReadonlyMap<Socket, Exceptions>): number {
+    const passed = this.#rest?.beginPass()
     const shareOf = sharesOf(queue)
     let deliveries = 0
+    let sockets = 0
     for (const subscriber of this.#subscribers.values()) {
       const { socket } = subscriber
       const share = shareOf(subscriber)
@@ -87,18 +95,29 @@ export class Broadcaster<Audience extends string> {
       const { bytes, frames } = own ? replace(share, own) : share
       const length = share.bytes[0]?.length ?? 0
       if (length > longBytes && socket.unsentBytes <= maxUnread) socket.allowBacklog(length)
-      if (bytes.length > 0) socket.write(bytes)
+      if (bytes.length === 0) continue
+      socket.write(bytes)
+      sockets++
       deliveries += frames
     }
+    passed?.(sockets)
     return deliveries
   }
 
   #push(entry: Entry<Audience>): Entry<Audience> {
     this.#queue.push(entry)
-    this.#scheduled ??= setImmediate(() => this.flush())
+    this.#scheduled ??= setImmediate(() => this.#endTurn())
     return entry
   }
+
+  /** Frames for single sockets wait only if a broadcast is in their queue. */
+  #endTurn(): void {
+    if (this.#rest && hasBroadcast(this.#queue)) this.#rest.whenOver(() => this.flush())
+    else this.flush()
+  }
 }
+
+const hasBroadcast = (queue: readonly Entry<string>[]): boolean => queue.some(({ to }) => to !== null)
 
 /** What an audience gets in a flush; `ends`: the byte offset at which each entry ends. */
 type Share = { bytes: Buffer[]; frames: number; ends: number[] }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test, type TestContext } from 'node:test'
 import { RecordingSocket } from '../../test/support/recording-socket.ts'
 import { textFrame } from '../edge/sockets/frame.ts'
 import { Replica } from './replica.ts'
+import { manySockets } from './rest.ts'
 import type { Format } from './subscriber.ts'
 import { Tail } from './tail.ts'
 import type { Listening, Telling } from './telling.ts'
@@ -16,6 +17,7 @@ type Fact =
   | { type: 'unset'; keys: string[] }
   | { type: 'long'; text: string }
   | { type: 'missed'; after: number; newest: number }
+  | { type: 'moved'; subscriber: number }
 
 const reads = ['readers'] as const
 const lags = [] as const
@@ -61,11 +63,13 @@ function tell(_: View, fact: Fact): Telling<Audience, string, One>[] {
       return [{ ...all(fact.text), isLong: true }]
     case 'missed':
       return [{ type: 'missed', after: fact.after }]
+    case 'moved':
+      return [{ type: 'audience', subscriber: fact.subscriber }]
   }
 }
 
 /** A room at position 10, and the pages that its reads return, in order. */
-function play() {
+function play(clock = () => 0, more: { neverRests?: true } = {}) {
   const pages: (() => Promise<{ frame: Buffer; last: number }>)[] = []
   const seen: string[] = []
   const replica = new Replica<View, Fact, Audience, string, One>(
@@ -76,7 +80,7 @@ function play() {
       },
       audiences: (_, { behind, isOnlooker }) => (isOnlooker || behind !== null ? lags : reads),
       readsRecord: ({ isOnlooker }) => !isOnlooker,
-      changesAudience: () => false,
+      changesAudience: ({ type }) => type === 'moved',
       tell,
       sums: [],
       newest: ({ newest }) => newest,
@@ -84,9 +88,10 @@ function play() {
       gone: 'gone',
       looksSame: () => true,
       reloaded: () => [],
+      ...more,
     },
     {
-      clock: () => 0,
+      clock,
       tail: new Tail(() => 0),
       fannedOut: () => undefined,
       read(_, after, upTo) {
@@ -258,4 +263,93 @@ test('a long message is sent on its own, after everything that preceded it', () 
     { type: 'set', key: 'a', value: '2' },
   )
   assert.deepEqual(socket.heard(), ['a=1', 'long'])
+})
+
+/** A large room that has just passed line 11 to all in 10 ms, and so rests for 25. */
+async function resting(t: TestContext, more = {}) {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  let now = 0
+  const room = play(() => now, more)
+  const [ann, bob] = Array.from({ length: manySockets }, () => room.join(null))
+  t.mock.method(ann.socket, 'write').mock.mockImplementationOnce(() => (now += 10))
+  room.publish(said(11))
+  await turns()
+  assert.deepEqual(bob.socket.heard(), ['l11'])
+  async function wait(ms: number): Promise<void> {
+    await turns()
+    now += ms
+    t.mock.timers.tick(ms)
+    await turns()
+  }
+  return { ...room, ann, bob, wait }
+}
+
+test('while a room rests, its lines and answers wait in order for one write', async (t) => {
+  const { replica, publish, ann, bob, wait } = await resting(t)
+  publish(said(12))
+  replica.sendTo(ann, textFrame('ack'))
+  await wait(12)
+  publish(said(13))
+  replica.sendTo(ann, textFrame('refusal'))
+  await wait(12)
+  assert.deepEqual([ann.socket.heard(), bob.socket.heard()], [[], []])
+  await wait(1)
+  assert.deepEqual(ann.socket.heard(), ['l12', 'ack', 'l13', 'refusal'])
+  assert.deepEqual(bob.socket.heard(), ['l12', 'l13'])
+  assert.equal(ann.socket.write.mock.callCount(), 2)
+})
+
+test('an answer that follows no line does not wait for the rest to end', async (t) => {
+  const { replica, ann } = await resting(t)
+  replica.sendTo(ann, textFrame('ack'))
+  await turns()
+  assert.deepEqual(ann.socket.heard(), ['ack'])
+})
+
+test('a room that never rests passes each line on in its turn', async (t) => {
+  const { publish, bob } = await resting(t, { neverRests: true })
+  publish(said(12))
+  await turns()
+  assert.deepEqual(bob.socket.heard(), ['l12'])
+})
+
+type Resting = Awaited<ReturnType<typeof resting>>
+
+const endsOfRest: Record<string, (room: Resting) => unknown> = {
+  'a join': ({ join }) => join(null),
+  'a leave': ({ replica, ann }) => replica.end(ann.socket.id, null),
+  'a change of audience': ({ publish, bob }) => {
+    bob.isOnlooker = true
+    publish({ type: 'moved', subscriber: bob.socket.id })
+  },
+  'a reload': ({ replica }) => replica.reload({ newest: 12 }),
+  'a stop': ({ replica }) => replica.finish(),
+  'a close': ({ replica }) => replica.close(),
+}
+
+for (const [name, act] of Object.entries(endsOfRest))
+  test(`${name} ends the rest, and no line is lost or repeated`, async (t) => {
+    const room = await resting(t)
+    room.publish(said(12))
+    await turns()
+    assert.deepEqual(room.bob.socket.heard(), [])
+    act(room)
+    assert.deepEqual([room.ann.socket.heard(), room.bob.socket.heard()], [['l12'], ['l12']])
+    await room.wait(25)
+    assert.deepEqual([room.ann.socket.heard(), room.bob.socket.heard()], [[], []])
+  })
+
+test('who catches up while a room rests gets each line once, and nothing overtakes an answer', async (t) => {
+  const { replica, join, publish, pages, wait } = await resting(t)
+  const read = Promise.withResolvers<{ frame: Buffer; last: number }>()
+  pages.push(() => read.promise)
+  const late = join(5, 11)
+  publish(said(12))
+  replica.sendTo(late, textFrame('refusal'))
+  await turns()
+  read.resolve({ frame: textFrame('up to l11'), last: 11 })
+  await turns()
+  publish(said(13))
+  await wait(25)
+  assert.deepEqual(late.socket.heard(), ['refusal', 'up to l11', 'l12', 'l13'])
 })

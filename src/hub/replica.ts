@@ -1,5 +1,6 @@
 import { Broadcaster, type Entry, sharesOf } from './broadcaster.ts'
 import { recover } from './recovery.ts'
+import { Rest } from './rest.ts'
 import type { Recent } from './tail.ts'
 import type { Greeting, Sized, Listening, Millis, Telling, ToAll } from './telling.ts'
 import { Throttle } from './throttle.ts'
@@ -23,6 +24,8 @@ export type ReplicaRules<View, Fact, Audience extends string, Word, One, Item ex
   audiences: (view: View, one: One) => readonly Audience[]
   /** Whether a subscriber receives the record; the default is yes. One that does not is never behind. */
   readsRecord?: (one: One) => boolean
+  /** Set where a client waits for each broadcast before it sends more, so that a rest would slow it down. */
+  neverRests?: true
   /** Whether the fact changes who is in the room, or in which audience. */
   changesAudience: (fact: Fact) => boolean
   /** What to send for a fact that has already been applied to the view. */
@@ -104,10 +107,12 @@ export class Replica<
     this.#view = view
     this.#tail = deps.tail
     if (view) this.#tail.restart(rules.newest(view))
-    this.#broadcaster = new Broadcaster(this.#subscribers, (milliseconds, deliveries) => {
+    const flushed = (milliseconds: number, deliveries: number): void => {
       if (this.#newest.size > 0) this.#newest.clear()
       deps.fannedOut(milliseconds, deliveries)
-    })
+    }
+    const rest = rules.neverRests ? null : new Rest(deps.clock)
+    this.#broadcaster = new Broadcaster(this.#subscribers, flushed, rest)
     this.#sums = rules.sums.map(({ of, everyMs, tell }) => ({
       of,
       throttle: new Throttle(
@@ -236,6 +241,12 @@ export class Replica<
     one.end(word)
   }
 
+  /** Sends a connection a frame of its own, after all that is queued for it. */
+  sendTo(one: One, frame: Buffer): void {
+    if (this.#subscribers.has(one.socket.id)) this.#broadcaster.sendTo(one.socket, frame)
+    else one.socket.write([frame])
+  }
+
   /** Writes all queued frames to the sockets now. */
   flush(): void {
     this.#broadcaster.flush()
@@ -247,9 +258,10 @@ export class Replica<
     this.#broadcaster.flush()
   }
 
-  /** Stops sending. Returns the subscribers and the pending joins. */
+  /** Writes what is queued, and stops sending. Returns the subscribers and the pending joins. */
   close(): { subscribers: One[]; waiting: One[] } {
     for (const { throttle } of this.#sums) throttle.stop()
+    this.#broadcaster.flush()
     const subscribers = Array.from(this.#subscribers.values())
     const waiting = Array.from(this.#waiting.values())
     this.#subscribers.clear()
@@ -366,7 +378,10 @@ export class Replica<
         tail: this.#tail,
         isHere: () => this.#subscribers.get(one.socket.id) === one,
         read: (after) => read(one, after, upTo),
-        sendPage: (page) => sendPage(one, page),
+        sendPage: (page) => {
+          this.#broadcaster.flush()
+          sendPage(one, page)
+        },
         sendTail: (items) => {
           this.#broadcaster.flush()
           sendTail(one, items)

@@ -29,9 +29,9 @@ export type ToAll<Audience extends string> = {
   v1: Frame
   /** One subscriber gets another frame instead, or none. */
   except?: { subscriber: number; frame: Buffer | null }
-  /** Coalescing key: an earlier broadcast with this key in the same turn is dropped, apart from its exception. */
+  /** Coalescing key: an earlier broadcast with this key that is still queued is dropped, apart from its exception. */
   newestOf?: string
-  /** Coalescing keys whose queued broadcasts must be delivered, whatever follows in the same turn. */
+  /** Coalescing keys whose queued broadcasts must be delivered, whatever follows. */
   lastOf?: readonly string[]
   /** A long message is flushed separately, to avoid another copy. */
   isLong?: boolean

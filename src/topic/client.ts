@@ -210,16 +210,22 @@ export class TopicClient implements SocketHandlers {
   }
 
   #end(code: number): void {
+    this.#deps.topics.settle(this.#reader)
     this.#socket.end(this.#reader.wire === 'old' ? null : code)
   }
 
   #acknowledge(id: string | null, more?: object): void {
-    if (id !== null) this.#socket.write([ackFrame(id, Date.now(), more)])
+    if (id !== null) this.#send(ackFrame(id, Date.now(), more))
   }
 
   #refuse(rejection: Rejection, id: string | null): void {
     if (this.#reader.wire === 'old') return
     this.#deps.metrics.rejected(refusedCommand)
-    this.#socket.write([errorFrame(rejection, id)])
+    this.#send(errorFrame(rejection, id))
+  }
+
+  #send(frame: Buffer): void {
+    this.#deps.topics.settle(this.#reader)
+    this.#socket.write([frame])
   }
 }

@@ -1,9 +1,11 @@
+import { Rest } from '../hub/rest.ts'
 import type { Audience } from './audience.ts'
 import { joinFrames, type Message } from './message.ts'
 import type { Reader, Wire } from './reader.ts'
 import { Scheduler } from './scheduler.ts'
 
 export type DeliveryDeps = {
+  clock: () => number
   /** The cursor of a reader that has read up to this message. */
   cursorAt: (message: Message) => string
   /** Writes the frames of `count` messages to a reader in one write. */
@@ -32,11 +34,12 @@ const writesAtOnce = 16
 
 /**
  * Broadcasts messages to audiences. Each batch is encoded once per audience and sent in one write per reader.
- * A flush may span several turns of the event loop; new messages are batched meanwhile.
+ * A flush may span several turns of the event loop; new messages are batched meanwhile, and during the rest after it.
  */
 export class Delivery {
   readonly #deps: DeliveryDeps
   readonly #slices: Scheduler
+  readonly #rest: Rest
   /** The audiences with queued messages. */
   #waiting: Audience<Reader>[] = []
   #current: { audience: Audience<Reader>; share: Share } | null = null
@@ -46,6 +49,7 @@ export class Delivery {
   constructor(deps: DeliveryDeps) {
     this.#deps = deps
     this.#slices = new Scheduler(sliceMs, deps.onError)
+    this.#rest = new Rest(deps.clock)
   }
 
   /** The memory used by queued messages, in bytes. */
@@ -56,9 +60,7 @@ export class Delivery {
   push(audience: Audience<Reader>, message: Message): void {
     if (audience.waiting.push(message) === 1) this.#waiting.push(audience)
     if (message.uses++ === 0) this.#bytes += message.bytes
-    if (this.#flushing) return
-    this.#flushing = true
-    this.#slices.add(this.#flush())
+    if (!this.#flushing) this.#schedule()
   }
 
   /** Flushes one reader's queued messages now, before it gets another frame or changes audience. */
@@ -70,21 +72,31 @@ export class Delivery {
   }
 
   close(): void {
+    this.#rest.cancel()
     this.#slices.close()
+  }
+
+  #schedule(): void {
+    this.#flushing = true
+    this.#rest.whenOver(() => this.#slices.add(this.#flush()))
   }
 
   *#flush(): Generator<undefined> {
     const begun = performance.now()
+    const passed = this.#rest.beginPass()
+    const audiences = this.#waiting
+    this.#waiting = []
     let deliveries = 0
-    while (this.#waiting.length > 0) {
-      const audiences = this.#waiting
-      this.#waiting = []
-      for (const audience of audiences) {
-        deliveries += yield* this.#tell(audience)
-        yield
-      }
+    // A rest saves nothing where each reader has messages of its own.
+    let largest = 0
+    for (const audience of audiences) {
+      largest = Math.max(largest, audience.members.size)
+      deliveries += yield* this.#tell(audience)
+      yield
     }
+    passed(largest)
     this.#flushing = false
+    if (this.#waiting.length > 0) this.#schedule()
     this.#deps.flushed(performance.now() - begun, deliveries)
   }
 

@@ -77,7 +77,10 @@ function begin(
   })
   if (!stream) return answer(c, 400, 'one request at a time')
   const reader = new Reader('sse', stream, rights.read)
-  const expiry = atExpiry(rights.leftMs, () => stream.end())
+  const expiry = atExpiry(rights.leftMs, () => {
+    topics.settle(reader)
+    stream.end()
+  })
   stream.write([Buffer.from(retryLine(defaultRetry)), sourceFrame('sse', topics.source)])
   topics.join(reader)
   // On an automatic reconnect, Last-Event-ID is newer than the page's original `after`.

@@ -82,6 +82,7 @@ export class TopicHub implements Topics {
       onError,
     })
     this.#delivery = new Delivery({
+      clock,
       cursorAt,
       write,
       isBehind: ({ outlet }, bytes) => bytes > maxUnsentOfOne || outlet.unsentBytes > this.#maxUnsent,
@@ -169,6 +170,10 @@ export class TopicHub implements Topics {
     if (!this.#isCaughtUp(reader, () => this.unsubscribe(reader, requests, answer))) return
     this.#become(reader, revoke(reader.grants, requests))
     answer(patternsOf(reader.grants))
+  }
+
+  settle(reader: Reader): void {
+    this.#delivery.settle(reader)
   }
 
   permit(reader: Reader, allowed: readonly Pattern[] | null): readonly Pattern[] {

@@ -93,6 +93,8 @@ export interface Topics {
   ): void
   /** Removes subscriptions. `answer` gets the remaining patterns; only those are delivered afterwards. */
   unsubscribe(reader: Reader, patterns: readonly Pattern[], answer: (left: readonly Pattern[]) => void): void
+  /** Sends the reader the messages that wait for it. Call it before writing to its connection, or ending that. */
+  settle(reader: Reader): void
   /** Changes what the reader may read, and reapplies its requests. Returns the active patterns. */
   permit(reader: Reader, allowed: readonly Pattern[] | null): readonly Pattern[]
   /** Resolves when the broker has it; rejects with `NotPublished`. `body` is JSON. */

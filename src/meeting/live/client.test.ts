@@ -18,6 +18,7 @@ function play({ isV1 = false, isIn = true, ratePerSecond = 5 } = {}) {
     {
       command: (_, command, id) =>
         void asked.push(`${command.type === 'say' ? command.text : command.type} ${id}`),
+      send: (_, frame) => socket.write([frame]),
       ended: (_, how) => void asked.push(how),
       joined: () => undefined,
       dismissed: () => undefined,

@@ -32,6 +32,8 @@ export type ClientRoom = {
   implied?: object
   /** `id`: the command's id, if the client wants an answer. `as`: the member for whom a booth gives it. */
   command: (client: Client, command: Command | V1Command | Question, id: string | null, as?: MemberId) => void
+  /** Sends the client a frame, in order with the room's broadcasts. */
+  send: (client: Client, frame: Buffer) => void
   ended: (client: Client, how: Ending) => void
   joined: (client: Client, arrival: string) => void
   /** The room has removed the client, with a disconnect message or silently. */
@@ -144,15 +146,20 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.#room?.ended(this, how)
   }
 
+  send(frame: Buffer): void {
+    if (this.#room) this.#room.send(this, frame)
+    else this.socket.write([frame])
+  }
+
   /** Replies that the command with this id was not executed, or may be sent again. */
   reply(rejection: Rejection, id: string | null): void {
     this.#deps.metrics.rejected(rejection.reason)
-    this.socket.write([errorFrame(withPage(rejection, this.#page), id, this.format === 'v1')])
+    this.send(errorFrame(withPage(rejection, this.#page), id, this.format === 'v1'))
   }
 
   /** Acknowledges that the command with this id was executed and is durable. */
   acknowledge(id: string): void {
-    this.socket.write([ackFrame(id, Date.now())])
+    this.send(ackFrame(id, Date.now()))
   }
 
   /** Sets the member, and the room that decides on the join and is notified when the connection ends. */

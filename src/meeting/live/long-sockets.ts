@@ -47,6 +47,7 @@ export class LongSockets {
     implied: { minutes: 1 },
     command: (client, command, id) =>
       this.#queue(client, (visitor) => this.#obey(client, visitor, command, id)),
+    send: ({ socket }, frame) => socket.write([frame]),
     ended: (client) => void this.#visitors.delete(client),
     joined: () => undefined,
     dismissed: (client) => client.close(),

@@ -73,7 +73,7 @@ export class Questions {
       const frame = await this.#ask(client, meeting, question)
       if (!client.open) return
       if (!Buffer.isBuffer(frame)) return client.reply(frame, id)
-      client.socket.write([frame])
+      client.send(frame)
       if (id !== null) client.acknowledge(id)
     } catch (error) {
       // The poller already logs database outages.

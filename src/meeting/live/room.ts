@@ -164,6 +164,10 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push(...jobs)
   }
 
+  send(client: Client, frame: Buffer): void {
+    this.#replica.sendTo(client, frame)
+  }
+
   ended(client: Client, how: Ending): void {
     const { member } = client
     const subscriber = client.socket.id
@@ -304,7 +308,6 @@ export class MeetingRoom implements ClientRoom {
 
   /** Sends answers after the facts, so that a line arrives before its acknowledgement. */
   #answer(answers: readonly Answer[]): void {
-    if (answers.some(({ type }) => type === 'done' || type === 'rejected')) this.#replica.flush()
     for (const answer of answers) {
       if (answer.type === 'cast') {
         answer.job.settled?.(answer.results)
@@ -371,7 +374,9 @@ export class MeetingRoom implements ClientRoom {
 
   #readFailed(client: Client, error: unknown): void {
     this.#logFailedRead(error)
-    if (isRefused(error) && client.open) this.#refuse(client, disconnects.refused)
+    if (!isRefused(error) || !client.open) return
+    this.#replica.flush()
+    this.#refuse(client, disconnects.refused)
   }
 
   #logFailedRead(error: unknown): void {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
+import { manySockets } from '../../../src/hub/rest.ts'
 import { createAssociation, createDatabase, createMeeting } from '../../support/database.ts'
 import type { TestUser, TestMeeting } from '../../support/database.ts'
 import { join } from '../../support/meeting-client.ts'
@@ -168,3 +169,40 @@ for (const { grace, losses } of [
       )
     }
   })
+
+test('in a room large enough to rest, all get the same lines once, and each answer follows its line', async (t) => {
+  const plenum = await startPlenum({ database: db.url, flags: ['-rate', '0', '-maxperaddress', '0'] })
+  t.after(() => plenum.kill())
+  const members = await createAssociation(db.sql, 4 * manySockets)
+  const { id, keys } = await createMeeting(db.sql, { members, state: 1, allowrejoin: true })
+  const enter = (user: TestUser): Promise<Member> =>
+    join(plenum, id, keys.get(user.id), { protocols: ['plenum.v1'] })
+  const present = await Promise.all(members.slice(latecomers).map(enter))
+  const speakers = present.slice(0, 4)
+  const late: Promise<Member>[] = []
+  for (let n = 0; n < linesEach; n++) {
+    for (const [at, speaker] of speakers.entries())
+      speaker.send({ type: 'message', id: `said-${at}-${n}`, message: `said-${at}-${n}` })
+    if (n % 10 === 5) late.push(enter(members[late.length]))
+    await wait(5)
+  }
+  const saidTo = (member: Member): string[] => member.texts().filter((text) => text.startsWith('said-'))
+  const all = [...present, ...(await Promise.all(late))]
+  const hasAll = (member: Member): boolean => saidTo(member).length >= speakers.length * linesEach
+  await until('all have every line', () => all.every(hasAll), timeoutMs)
+  assert.equal(new Set(saidTo(all[0])).size, speakers.length * linesEach)
+  for (const member of all) assert.deepEqual(saidTo(member), saidTo(all[0]))
+  for (const [at, { frames }] of speakers.entries()) {
+    const acks = () => frames.filter(({ type }) => type === 'ack')
+    await until('every line is acknowledged', () => acks().length >= linesEach)
+    assert.deepEqual(
+      acks().map(({ data }) => data.id),
+      Array.from({ length: linesEach }, (_, n) => `said-${at}-${n}`),
+    )
+    for (const ack of acks())
+      assert.ok(
+        frames.slice(0, frames.indexOf(ack)).some(({ data }) => data?.message === ack.data.id),
+        ack.data.id,
+      )
+  }
+})

@@ -96,10 +96,7 @@ export class Client {
   bytes = 0
   connects = 0
 
-  constructor(
-    given: Guest & { target: Target },
-    listeners: Listeners,
-  ) {
+  constructor(given: Guest & { target: Target }, listeners: Listeners) {
     this.index = given.index
     this.path = given.path
     this.room = given.room

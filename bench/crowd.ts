@@ -7,7 +7,14 @@ import { forkWorker } from './worker.ts'
  * `path` may contain `{first}`. Guests with the same `room` get the same lines. `historyEnd` is an id that the history
  * must reach, or -1 if the server sends none. With `wantsAcks` it speaks `plenum.v1`, and gives each line an id.
  */
-export type Guest = { index: number; path: string; room: number; first: number; historyEnd: number; wantsAcks?: boolean }
+export type Guest = {
+  index: number
+  path: string
+  room: number
+  first: number
+  historyEnd: number
+  wantsAcks?: boolean
+}
 
 export type Work =
   | { do: 'connect'; target: Target; clients: Guest[]; atOnce: number; returns: boolean }

@@ -4,7 +4,14 @@ import { setTimeout as wait } from 'node:timers/promises'
 
 export type Link = Readonly<{ roundTripMs: number; kbit: number }>
 
-export type SlowLink = { port: number; bytesDown: number; close: () => void }
+/** `cut` ends the open connections, as a phone does in a pocket. */
+export type SlowLink = {
+  port: number
+  requests: number
+  bytesDown: number
+  cut: () => void
+  close: () => void
+}
 
 const packetBytes = 1460
 
@@ -35,6 +42,9 @@ export async function openSlowLink(target: number, { roundTripMs, kbit }: Link):
   const server = createServer((near) => {
     const far = connect(target, '127.0.0.1')
     const openAt = performance.now() + roundTripMs
+    near.on('data', (data: Buffer) => {
+      if (/^(?:GET|POST) /.test(data.toString('latin1', 0, 5))) link.requests++
+    })
     carry(near, far, () => Math.max(performance.now(), openAt))
     carry(far, near, (bytes) => {
       link.bytesDown += bytes
@@ -44,10 +54,14 @@ export async function openSlowLink(target: number, { roundTripMs, kbit }: Link):
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const link: SlowLink = {
     port: (server.address() as AddressInfo).port,
+    requests: 0,
     bytesDown: 0,
+    cut() {
+      for (const socket of sockets) socket.destroy()
+    },
     close() {
       server.close()
-      for (const socket of sockets) socket.destroy()
+      link.cut()
     },
   }
   return link

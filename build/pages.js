@@ -172,6 +172,9 @@ async function buildTextFiles(page, texts) {
 /** Pages that also work as a file by themselves: they hold every language. */
 const selfContained = new Set(['check', 'teller'])
 
+/** Pages that begin with kit/first.ts, because members wait for their ballot there. */
+const withBallot = new Set(['meeting', 'long-vote'])
+
 /** A script that adds a style to the page's own sheet, as one rule: the policy lets no other element bring one. */
 const adopting = (style) =>
   style === ''
@@ -201,6 +204,12 @@ function withScale(style) {
 
 const finished = (style) => withFallbacks(withScale(style))
 
+/** It is a classic script, which runs as soon as it has arrived. */
+async function buildFirst() {
+  const { outputFiles } = await build({ ...options, entryPoints: [`${folder}/kit/first.ts`], format: 'iife' })
+  return outputFiles[0].text.trim()
+}
+
 async function buildPage(name, reuse) {
   const { outputFiles, metafile } = await build({
     ...script,
@@ -224,10 +233,10 @@ async function buildPage(name, reuse) {
     withTexts: [...new Set(texts.map((text) => text.name))],
   })
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()
-  const [code, style] = [
-    `const PAGE_FILES=${files};${inside}${textOf('script.js')}`,
-    finished(textOf('style.css')),
-  ]
+  const fileList = `const PAGE_FILES=${files};`
+  const first = withBallot.has(name) ? fileList + (await buildFirst()) : ''
+  const code = `${first ? '' : fileList}${inside}${textOf('script.js')}`
+  const style = finished(textOf('style.css'))
   const html = Buffer.from(`<!doctype html>
 <html lang="en">
 <head>
@@ -237,7 +246,7 @@ async function buildPage(name, reuse) {
 <meta name="robots" content="noindex">
 <title>Plenum</title>
 <link rel="icon" href="data:,">
-<style>${style}</style>
+${first && `<script>${first}</script>\n`}<style>${style}</style>
 </head>
 <body>
 <div id="page"></div>
@@ -250,7 +259,10 @@ ${unready.join('\n')}
 </html>
 `)
   return {
-    page: { policy: policyFor(name, code, style, parts.length > 0), ...(await pack(name, html)) },
+    page: {
+      policy: policyFor(name, first ? [first, code] : [code], style, parts.length > 0),
+      ...(await pack(name, html)),
+    },
     parts,
     metafile,
   }
@@ -273,11 +285,11 @@ const pack = async (name, text) => ({
  * 'self' in connect-src is this host by http(s) and ws(s), where the page's websocket is; in script-src it is for texts and parts. (Nothing
  * that members bring is served as a script.)
  */
-function policyFor(name, code, style, hasParts) {
+function policyFor(name, scripts, style, hasParts) {
   const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
   return [
     "default-src 'none'",
-    `script-src ${hash(code)}${hasParts ? " 'self'" : ''}`,
+    `script-src ${scripts.map(hash).join(' ')}${hasParts ? " 'self'" : ''}`,
     `style-src ${hash(style)}`,
     "connect-src 'self'",
     'img-src data:',

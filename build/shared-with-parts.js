@@ -45,8 +45,8 @@ export const takenFromPage = ({ names, files }) => ({
       if (file === partLoader) return { path: './part.ts', namespace: 'page' }
       return files.includes(file) ? { path: './hooks.ts', namespace: 'page' } : undefined
     })
-    onLoad({ filter: /./, namespace: 'page' }, ({ path }) => ({
-      contents: path in exportsOf ? exporting(path, exportsOf[path]) : `module.exports = ${moduleAt(path)}`,
+    onLoad({ filter: /./, namespace: 'page' }, async ({ path }) => ({
+      contents: exporting(path, exportsOf[path] ?? Object.keys(await import(path))),
     }))
   },
 })

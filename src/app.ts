@@ -4,6 +4,7 @@ import { releaseBody } from './edge/http/request-body.ts'
 import type { ListenAddress } from './edge/network/address.ts'
 import { allowAskingForOrigin, type UpgradeDeps } from './edge/sockets/upgrade.ts'
 import { type Brand, setBrand } from './edge/branding/brand.ts'
+import { compressPage } from './edge/http/compress-page.ts'
 import { isLoggingSuppressed } from './edge/http/unlogged.ts'
 import { homePage } from './edge/http/home.ts'
 import { healthRoutes, type Readiness } from './edge/http/health.ts'
@@ -134,6 +135,7 @@ function answerInOrder(app: Hono, callerOf: CallerOf, deps: AppDeps): void {
     else c.res = await c.notFound()
     releaseBody(c)
     spareFromJson(c)
+    compressPage(c)
     if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
     if (!logsRequests) return registry.count({ level: 'debug', event: 'request' })
     const ms = Math.round(clock() - begun)

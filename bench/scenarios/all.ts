@@ -16,8 +16,8 @@ import { election, electionCpu, electionWhole } from './election.ts'
 import { emptyRequest } from './empty-request.ts'
 import { evenings } from './evening.ts'
 import { bigRoom, busyRoom, fanOut, fanOutV1, slowReaders } from './fan-out.ts'
-import { firstBallot } from './first-ballot.ts'
 import { growth } from './growth.ts'
+import { hall } from './hall.ts'
 import { leftovers, stalledDocument, stalledRecord } from './held-memory.ts'
 import { history } from './history.ts'
 import { hotRoom } from './hot-room.ts'
@@ -76,7 +76,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   memory,
   slowReaders,
   history,
-  ...(noChromium ? [] : [phone, firstBallot]),
+  ...(noChromium ? [] : [phone, hall]),
   chat,
   chatHistory,
   document(stress),

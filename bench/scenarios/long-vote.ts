@@ -27,7 +27,7 @@ const choicesOf = (place: number): unknown[] =>
   questions.map((_, n) => (n === 0 ? [1, place % 2, 1 - (place % 2), 0] : (place + n) % 3))
 const megabyte = 2 ** 20
 
-type ServerOptions = Partial<Pick<PlenumOptions, 'database' | 'env' | 'flags' | 'runtimeFlags'>>
+type ServerOptions = Partial<Pick<PlenumOptions, 'database' | 'env' | 'flags' | 'origin' | 'runtimeFlags'>>
 
 export async function start(stage: Stage, club: Association, options: ServerOptions = {}): Promise<void> {
   const { db, origin } = club

@@ -4,6 +4,7 @@ import type { DoorCode, DoorHub } from '../hub/door.ts'
 import { anonymousRetry, ballotRoutes } from './http/ballots.ts'
 import type { Log, MeetingStats } from './events.ts'
 import type { MeetingConfig } from './flags.ts'
+import { nameFirstParts } from './http/first-parts.ts'
 import { meetingTable } from './http/table.ts'
 import { MeetingHub } from './hub.ts'
 import { subprotocol } from './commands/protocol.ts'
@@ -85,10 +86,11 @@ export const meetingCode: DoorCode<'one owner a room', MeetingConfig, Hub> = {
       return meetings ? (meeting: number, job: CastJob | OpenJob) => meetings.cast(meeting, job) : null
     }
     app.route('/', ballotRoutes({ sql, retry, lists, cast }))
-    // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
-    // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
-    app.on('GET', [address, `${address}/`], page('meeting'))
-    app.get(`${address}/vote`, page('long-vote'))
+    // Everybody gets the same page, and a wrong key is only refused when the websocket joins. (The trailing slash lets
+    // the record's page link back without containing the key.)
+    const firstParts = nameFirstParts(sql, edge.prepared)
+    app.on('GET', [address, `${address}/`], firstParts, page('meeting'))
+    app.get(`${address}/vote`, firstParts, page('long-vote'))
     app.get(`${address}/teller`, page('teller'))
     const check = edge.page('check')
     app.get(`${address}/check`, check)

@@ -6,6 +6,7 @@ import { type Context, Hono } from 'hono'
 import { etag } from 'hono/etag'
 import { type Brand, brandOf, brandStyle } from '../edge/branding/brand.ts'
 import { documentHeaders, privateHeaders } from '../edge/html/document.ts'
+import { acceptsEncoding } from '../edge/http/encoding.ts'
 
 /**
  * The output of build/pages.js for each page in `client/`. `tag` is derived from the document's bytes, and `brotli`
@@ -189,15 +190,7 @@ async function brandPage(own: Page, brand: Brand): Promise<Page> {
   }
 }
 
-/** Chooses the smallest encoding that Accept-Encoding allows (RFC 9110, 12.5.3). */
+/** Chooses the smallest encoding that Accept-Encoding allows. */
 export function chooseEncoding(accepted: string): Encoding {
-  const weights = new Map(
-    accepted.split(',').map((item) => {
-      const [coding = '', ...parameters] = item.split(';').map((part) => part.trim().toLowerCase())
-      const weight = parameters.find((part) => part.startsWith('q='))?.slice(2) ?? '1'
-      return [coding, Number(weight)]
-    }),
-  )
-  const takes = (coding: string): boolean => (weights.get(coding) ?? weights.get('*') ?? 0) > 0
-  return takes('br') ? 'br' : takes('gzip') ? 'gzip' : 'identity'
+  return (['br', 'gzip'] as const).find((coding) => acceptsEncoding(accepted, coding)) ?? 'identity'
 }

@@ -14,6 +14,7 @@ import {
   hasTypedCode,
   isHandle,
   keyBehind,
+  maxSeconds,
   provenKind,
   sendProbes,
   storeCodeKey,
@@ -35,9 +36,6 @@ export type HandleDeps = Readonly<{
 }>
 
 const headers = { ...privateHeaders, 'cache-control': 'no-store' }
-
-/** No browser keeps a cookie longer. */
-const maxSeconds = 400 * 86_400
 
 /** In the query of a key's address, once the probes have been sent. */
 const probedField = 'probed'

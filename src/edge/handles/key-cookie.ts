@@ -7,7 +7,10 @@ import type { CookieOptions } from 'hono/utils/cookie'
 const handleStart = 'handle-'
 const keyLength = 54
 const probe = 'plenum-probe'
-const probeSeconds = 60
+/** No browser keeps a cookie longer. */
+export const maxSeconds = 400 * 86_400
+/** A secure probe lasts, which spares the next link a redirect. A plain one must not outlast a move to https. */
+const probeSeconds: Readonly<Record<CookieKind, number>> = { secure: maxSeconds, plain: 60 }
 /** Holds the key of the last code that was typed. It has one name for all keys, so the next code replaces it. */
 const codeCookie = 'plenum-code'
 
@@ -66,7 +69,7 @@ const optionsOf = (kind: CookieKind, path: string): CookieOptions => ({
 
 /** Behind a proxy, the server cannot know whether the browser is on https. The cookies that come back say so. */
 export function sendProbes(c: Context, path: string): void {
-  for (const kind of kinds) setCookie(c, probe, '1', { ...optionsOf(kind, path), maxAge: probeSeconds })
+  for (const kind of kinds) setCookie(c, probe, '1', { ...optionsOf(kind, path), maxAge: probeSeconds[kind] })
 }
 
 /** The safest kind of cookie that this browser has sent back, or null. */

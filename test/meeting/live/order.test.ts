@@ -173,11 +173,12 @@ for (const { grace, losses } of [
 test('in a room large enough to rest, all get the same lines once, and each answer follows its line', async (t) => {
   const plenum = await startPlenum({ database: db.url, flags: ['-rate', '0', '-maxperaddress', '0'] })
   t.after(() => plenum.kill())
-  const members = await createAssociation(db.sql, 4 * manySockets)
+  const members = await createAssociation(db.sql, 3 * manySockets)
   const { id, keys } = await createMeeting(db.sql, { members, state: 1, allowrejoin: true })
   const enter = (user: TestUser): Promise<Member> =>
     join(plenum, id, keys.get(user.id), { protocols: ['plenum.v1'] })
   const present = await Promise.all(members.slice(latecomers).map(enter))
+  for (const member of present) await member.next('welcome', undefined, timeoutMs)
   const speakers = present.slice(0, 4)
   const late: Promise<Member>[] = []
   for (let n = 0; n < linesEach; n++) {

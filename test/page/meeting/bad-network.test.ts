@@ -147,7 +147,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     await assertInSight(said(page, 'Your ballot paper is ready'))
   })
 
-  test('who comes from an invitation connects, and loads the assembly’s page, while the texts are on their way', async (t) => {
+  test('a member connects, and loads the assembly’s page, while the texts are on their way', async (t) => {
     const { meeting } = await stageAssembly(t, served, 2)
     const asked: string[] = []
     const texts = new EventTarget()
@@ -157,7 +157,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     page.on('request', (request) => asked.push(request.url()))
     await page.route('**/texts-*.js', (route) => released.then(() => route.continue()))
     const address = plenum.url(`/meeting/${meeting.id}/${meeting.key(1)}`)
-    await page.goto(`${address}#invited`, { waitUntil: 'commit' })
+    await page.goto(address, { waitUntil: 'commit' })
     await until('it has asked for both', () =>
       [/^ws:/, /assembly-/].every((one) => asked.some((url) => one.test(url))),
     )

@@ -80,6 +80,28 @@ suite('handles in place of keys', async () => {
     assert.equal(await apologies(), 1)
   })
 
+  test('a written page is compressed with its tokens, unless its request has text that it could repeat', async () => {
+    const ask = async (path: string, cookies: string, encodings = 'gzip, br') => {
+      const headers = { accept, cookie: cookies, 'accept-encoding': encodings }
+      const answer = await club.request('GET', withHandle(path), headers)
+      assert.equal(answer.status, 200, path)
+      return { encoding: answer.headers.get('content-encoding'), text: answer.text }
+    }
+    const [packed, plain] = [await ask(invitation, cookie), await ask(invitation, cookie, 'gzip;q=0')]
+    assert.deepEqual([packed.encoding, plain.encoding, packed.text], ['gzip', null, plain.text])
+    assert.match(packed.text, /action="\?token=/)
+    for (const query of ['?a=guess', '?form=short&form=guess', `?list=${'g'.repeat(54)}`]) {
+      const { encoding, text } = await ask(invitation + query, cookie)
+      assert.deepEqual([encoding, /(guess|ggg)&amp;token=/.test(text)], [null, true], query)
+    }
+    const home = await homeOf(club, bo)
+    assert.equal((await ask(home, cookieOf(home.slice(-54)))).encoding, 'gzip')
+    assert.equal((await ask(`${home}&a=guess`, cookieOf(home.slice(-54)))).encoding, null)
+    const headers = { accept, 'accept-encoding': 'gzip' }
+    const typed = await club.request('POST', '/join', headers, Buffer.from('code=guess'))
+    assert.deepEqual([typed.headers.get('content-encoding'), typed.text.includes('guess')], [null, true])
+  })
+
   test('a cookie opens no websocket', async () => {
     const socket = connect(club.plenum, `/ws${withHandle(page)}/0`, { headers: { cookie } })
     await assert.rejects(socket, /403/)

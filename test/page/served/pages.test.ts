@@ -107,11 +107,10 @@ suite('serving the meeting page', () => {
     const { headers, body } = await ask(path)
     const html = body.toString()
     const hashOf = (text = ''): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
-    const [script, style] = ['script', 'style'].map((tag) => {
-      const found = [...html.matchAll(new RegExp(`<${tag}[^>]*>(.*?)</${tag}>`, 'gs'))]
-      assert.equal(found.length, 1)
-      return found[0]?.[1]
-    })
+    const [scripts, styles] = ['script', 'style'].map((tag) =>
+      Array.from(html.matchAll(new RegExp(`<${tag}[^>]*>(.*?)</${tag}>`, 'gs')), ([, text]) => hashOf(text)),
+    )
+    assert.deepEqual([scripts.length, styles.length], [2, 1])
     const policy = Object.fromEntries(
       String(headers['content-security-policy'])
         .split('; ')
@@ -120,8 +119,8 @@ suite('serving the meeting page', () => {
     assert.deepEqual(policy, {
       'default-src': `'none'`,
       // The page loads its assembly module from its own host.
-      'script-src': `${hashOf(script)} 'self'`,
-      'style-src': hashOf(style),
+      'script-src': `${scripts.join(' ')} 'self'`,
+      'style-src': styles[0],
       'connect-src': `'self'`,
       'img-src': 'data:',
       'base-uri': `'none'`,

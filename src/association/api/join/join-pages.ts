@@ -68,10 +68,7 @@ export const headerOf = (association: string, title: string): HeaderContent => (
   title: markup`<h1 dir="auto">${title}</h1>`,
 })
 
-/**
- * These pages have no script, and only their forms change anything. A browser keeps the `#invited` of a form across the
- * redirect, and the meeting's page then loads an assembly's files at once.
- */
+/** These pages have no script, and only their forms change anything. */
 export function showPage(
   c: Context,
   t: InvitationTexts,
@@ -164,7 +161,7 @@ export function linkPage(
       markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
   )
   const body = markup`<div>${vote?.isClosed ? endOf(vote, p) : facts}</div>
-<form method="post" action="#invited"><p class="${vote?.isClosed ? '' : 'lead'}">${t('join.for', { name })}</p>
+<form method="post" action=""><p class="${vote?.isClosed ? '' : 'lead'}">${t('join.for', { name })}</p>
 ${waysIn(notice, t)}
 ${vote?.isClosed ? null : markup`<p class="soft">${t(isOver ? 'join.over' : 'join.keep')}</p>`}</form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
@@ -205,7 +202,7 @@ export function codePage(
   t: InvitationTexts,
 ): Page {
   const body = markup`${signIn}
-<form method="post" action="#invited"><label for="code">${t('code.label')}</label>
+<form method="post" action=""><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 <button class="${signIn ? '' : 'main'}">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`

@@ -1,7 +1,13 @@
 // A page's address has a handle in place of the key, if the browser keeps cookies (src/edge/handles). Links keep the
 // handle. A change and a websocket need the key, as does a read that must outlast a lost cookie, and what the browser has stored is filed under it.
 import { askAboutCookie } from './key-cookie.ts'
+import { againMs, pause } from './request.ts'
 import { awaitQuietly } from './unready.ts'
+
+declare global {
+  /** What first.ts was answered when it asked for the key. That may be a refusal, or a proxy's page. */
+  var earlyKey: Promise<string> | undefined
+}
 
 const handlePattern = /handle-[\w-]{47}/
 
@@ -15,7 +21,10 @@ export const withKey = (address: string, key = ownKey): string => address.replac
 /** A page awaits this before it starts. */
 export async function loadOwnKey(): Promise<void> {
   if (!hasHandle()) return
-  const key = await awaitQuietly((failed) => askAboutCookie(location.pathname, 'read', failed))
+  const key = await awaitQuietly(async (failed) => {
+    const early = (await Promise.race([window.earlyKey, pause(againMs)])) ?? ''
+    return /^[\w-]{54}$/.test(early) ? early : await askAboutCookie(location.pathname, 'read', failed)
+  })
   // Without its cookie the page has come from the browser's cache. The server's own answer asks for the link.
   ownKey = key ?? (await new Promise<never>(() => location.reload()))
 }

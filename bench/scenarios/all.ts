@@ -29,10 +29,12 @@ import { answers, longVote, unseenVotes } from './long-vote.ts'
 import { manyRooms } from './many-rooms.ts'
 import { memory } from './memory.ts'
 import { minutes } from './minutes.ts'
+import { modules } from './modules.ts'
 import { nodes } from './nodes.ts'
 import { nodesHotRoom } from './nodes-hot-room.ts'
 import { papers } from './papers.ts'
 import { phone } from './phone.ts'
+import { postal } from './postal.ts'
 import {
   presenceChanges,
   presenceKill,
@@ -115,6 +117,8 @@ export const onlyNamed: readonly Scenario[] = [
   minutes,
   longAgenda,
   amendments,
+  postal,
+  modules,
   longVote,
   largeVote,
   largeVotePeak,

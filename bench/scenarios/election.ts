@@ -56,7 +56,7 @@ async function openElection(stage: Stage, plenum: Plenum, count: number): Promis
   return addresses
 }
 
-async function ask<Answer>(url: string, body?: object): Promise<Answer> {
+export async function ask<Answer>(url: string, body?: object): Promise<Answer> {
   const response = await fetch(url, body && { method: 'POST', body: JSON.stringify(body) })
   if (!response.ok) throw new Error(`${response.status}: ${await response.text()}`)
   return (await response.json()) as Answer
@@ -80,7 +80,9 @@ async function cast(address: string, ballot: string, retries: Retries): Promise<
 }
 
 /** Ballots are made first, since that takes as much of this machine as checking them does. */
-async function ballotsFor(addresses: readonly string[]): Promise<{ address: string; ballot: string }[]> {
+export async function ballotsFor(
+  addresses: readonly string[],
+): Promise<{ address: string; ballot: string }[]> {
   const group = await loadSodiumCurve()
   const ballots = []
   for (const address of addresses) {

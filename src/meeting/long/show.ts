@@ -188,23 +188,33 @@ async function turnoutAtDesk(sql: ISql, vote: Vote, voters: readonly Voter[]): P
   return { ...turnout, missing }
 }
 
-export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData> {
-  const { meeting, rules } = vote
-  const voters = await readAsJson<Voter>(
+type Answering = Pick<Voter, 'id' | 'answered' | 'way' | 'onPaper'>
+
+/** The two lists are joined here. PostgreSQL plans for a new vote as if it were empty, and would read all answers for each voter. */
+async function readVoters(tx: TransactionSql, vote: Vote): Promise<Voter[]> {
+  const { meeting } = vote
+  const electors = await readAsJson<Pick<Voter, 'id' | 'name' | 'weight'>>(
+    tx,
+    tx`select member_id id, name, trim_scale(weight)::text weight from ${votersOf(tx, vote)} v order by name, member_id`,
+  )
+  const answering = await readAsJson<Answering>(
     tx,
     tx`
-    select member_id id, name, trim_scale(weight)::text weight, coalesce(answered, 0) answered, way,
-      coalesce(on_paper, '[]') "onPaper"
-    from ${votersOf(tx, vote)} v left join (
-      select member_id, (count(*) filter (where fate is distinct from 'lapsed'))::int answered,
-        case when bool_or(received_on is null) then 'online' else 'paper' end way,
-        json_agg(json_build_object('item', item_id, 'at', ${instantOf(tx, tx`cast_at`)}) order by item_id)
-          filter (where received_on is not null) on_paper
-      from plenum.written_vote where meeting_id = ${meeting} group by member_id
-      union all select member_id, ${vote.questions.length}::int, 'online', null from plenum.election_credential
-      where meeting_id = ${meeting} and ballots > 0) w using (member_id)
-    order by name, member_id`,
+    select member_id id, (count(*) filter (where fate is distinct from 'lapsed'))::int answered,
+      case when bool_or(received_on is null) then 'online' else 'paper' end way,
+      coalesce(json_agg(json_build_object('item', item_id, 'at', ${instantOf(tx, tx`cast_at`)}) order by item_id)
+        filter (where received_on is not null), '[]') "onPaper"
+    from plenum.written_vote where meeting_id = ${meeting} group by member_id
+    union all select member_id, ${vote.questions.length}::int, 'online', '[]' from plenum.election_credential
+    where meeting_id = ${meeting} and ballots > 0`,
   )
+  const byMember = new Map(answering.map((one) => [one.id, one]))
+  return electors.map((one) => ({ ...one, answered: 0, way: null, onPaper: [], ...byMember.get(one.id) }))
+}
+
+export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData> {
+  const { meeting, rules } = vote
+  const voters = await readVoters(tx, vote)
   const unlisted = await tx<DeskData['unlisted']>`
     select member_id id, name from (${entitledWithWeights(tx, meeting)}) e
     where not is_voteless and member_id not in (select member_id from ${votersOf(tx, vote)} v) order by name, member_id`

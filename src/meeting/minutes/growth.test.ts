@@ -4,6 +4,7 @@ import type { Sql } from 'postgres'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { createCluster } from '../../../test/support/database.ts'
 import { isAll } from '../../../test/support/long-form.ts'
+import { rowsRead } from '../../../test/support/rows-read.ts'
 import { parseDatabaseUrl } from '../../db/conninfo.ts'
 import { openPool } from '../../db/pool.ts'
 import { migrate } from '../../db/schema.ts'
@@ -63,14 +64,6 @@ const jobs = {
       for await (const page of pages) assert.ok(page.length > 0)
   },
 }
-
-/** The rows that PostgreSQL has read from tables and indexes in this transaction. */
-const rowsRead = async (sql): Promise<number> =>
-  (
-    await sql`
-      select sum(pg_stat_get_xact_tuples_returned(oid))::int n from pg_class
-      where relnamespace in ('public'::regnamespace, 'plenum'::regnamespace)`
-  )[0].n
 
 async function openTables(t: TestContext): Promise<Sql> {
   const { postgres } = await createCluster()

@@ -97,6 +97,11 @@ test('a folder looks after itself', async (t) => {
         const { disk: room, backups } = await standing()
         assert.deepEqual([room, backups, await readdir(shelf)], ['low', 'failing', before])
         assert.match((await server.get('/readyz')).body, /^ok, but the disk is nearly full.*backups fail/)
+        await folder.query(
+          (sql) =>
+            sql`insert into plenum.owed_rewrite (table_name, owed_at) values ('plenum.urn', now() - interval '25 hours')`,
+        )
+        assert.equal((await logged('rewriteOverdue')).reason, 'the disk has no room for a copy of plenum.urn')
         fill(500_000)
         const { status, body } = await server.get('/readyz')
         assert.deepEqual([status, /the disk is full/.test(body)], [503, true])
@@ -104,6 +109,7 @@ test('a folder looks after itself', async (t) => {
         await folder.query((sql) => sql`update membership_meeting set state = 0, meetingtype = 1`)
         assert.equal((await call('POST', '/meetings/1/papers?name=a.pdf', paper)).json.error, 'diskFull')
         for (const left of [20_000_000, 500_000]) await rm(`${filling}${left}`)
+        await logged('tablesRewritten')
         await until('all is well', async () => (await server.get('/healthz')).status === 200, 60_000)
       },
     )

@@ -168,6 +168,27 @@ test('in a secret vote tellers are called when it is their turn, and a receipt h
   assert.deepEqual(subjects(await arrived()), toAll('Result'))
 })
 
+test('a receipt that goes after the count has its table rewritten again', async () => {
+  const people = await makeElection(club, { chair: ada })
+  await send(people.vote)
+  await arrived()
+  await hold()
+  const { tracker } = await people.cast(bo, yes)
+  await people.vote.end()
+  const isSettled = async () => (await sql`select from plenum.owed_rewrite`).length === 0
+  async function isInFile(): Promise<boolean> {
+    await sql`checkpoint`
+    const [{ bytes }] = await sql`select pg_read_binary_file(pg_relation_filepath('plenum.post')) bytes`
+    return bytes.includes(tracker)
+  }
+  await until('nothing is owed', isSettled, 60_000)
+  assert.equal(await isInFile(), true)
+  await letGo()
+  assert.ok((await arrived()).some(({ text }) => text.includes(tracker)))
+  await until('nothing is owed', isSettled, 60_000)
+  assert.equal(await isInFile(), false)
+})
+
 test('receipts and invitations take turns, and what is no longer true does not go', async () => {
   const [vote, other] = [await make(), await make()]
   await send(vote)

@@ -129,6 +129,29 @@ suite('two organisers in one form', { skip: noChromium }, async () => {
     await until('hers are stored', async () => (await stored()).election.seats === 3)
   })
 
+  test('the refusal of a crossing save goes once another form is saved', async (t) => {
+    const { id, chair } = await meetingAt(club, ada, 'pending')
+    const page = await openSignedIn(t, browser, club, `/organise#meeting/${id}/prepare`, (one) =>
+      one.routeWebSocket(/\/ws\//, (socket) => {
+        const server = socket.connectToServer()
+        socket.onMessage(async (frame) => {
+          if (frame.includes('Boathouse')) await give(chair, { type: 'details', place: 'Town hall' })
+          server.send(frame)
+        })
+      }),
+    )
+    await pressEach(page, /^Details/)
+    await page.getByLabel('Place', { exact: true }).fill('Boathouse')
+    await pressEach(page, 'Save the details')
+    const refusal = page.getByText('Not saved: somebody else has just changed')
+    await assertInSight(refusal)
+    await pressEach(page, 'Cancel', '1 Roof')
+    await page.getByLabel('Time to vote').selectOption('5')
+    assert.equal(await refusal.count(), 1)
+    await pressEach(page, 'Save the item')
+    await refusal.waitFor({ state: 'hidden' })
+  })
+
   test('the server refuses terms over a colleague’s that the sender has not seen', async () => {
     const { chair } = await meetingAt(club, ada, 'pending')
     await give(chair, { type: 'item', title: 'Fee', kind: 'motion', draft: { question: 'Theirs?' } })

@@ -41,6 +41,25 @@ suite('votes before a meeting', { skip }, async () => {
   const browser = await launchChromium()
   after(() => browser.close())
 
+  test('a ballot in advance shows old and new, and the invitation then says that it is stored', async (t) => {
+    const presentWording = 'The board calls the meeting 14 days before it.'
+    const items = [
+      { title: 'Notice', kind: 'motion', text: presentWording.replace('14', '21'), presentWording },
+    ]
+    const { vote } = await prepareMeeting(club, { chair: ada, items })
+    const path = await vote.pathOf(ben)
+    const page = await openPage(t, browser, club.plenum, `${path}/vote`, { viewport: smallPhone })
+    await see(
+      page,
+      'old-and-new',
+      page.locator('del', { hasText: '14' }),
+      page.locator('ins', { hasText: '21' }),
+    )
+    await vote.cast(ben, 0)
+    await page.goto(club.origin + path.replace('meeting', 'join'))
+    await see(page, 'invitation-voted', page.getByText('You have voted'))
+  })
+
   test('votes from a link and from a form join those online and on paper in one result', async (t) => {
     const rules = { formsTo: 'syndic@example.org', building: '1 rue du Barrage, Lyon' }
     const items = [roof, { ...roof, title: 'Lift', text: 'A lift is built.' }, council]

@@ -188,3 +188,24 @@ test('a teller is told how many ballots came by post, and counts them', { skip }
   await vote.reaches('over')
   assert.deepEqual((await vote.desk()).results[0].outcome.tally, [1, 2])
 })
+
+test('a phone shows how far the encryption of 50 envelopes has come', { skip }, async (t) => {
+  const club = await openAssociation(t, ['-rate', '0'])
+  const [ada, ...others] = await club.addMembers(
+    Array.from({ length: 51 }, (_, n) => ({ name: `Member ${n + 1}` })),
+  )
+  const candidates = Array.from({ length: 12 }, (_, n) => `Candidate ${n + 1}`)
+  const questions = [election('Chair', candidates)]
+  const { vote } = await makeElection(club, { chair: ada, questions, terms: { byPost: true } })
+  await enterPost(vote, others, totals(candidates.map((_, n) => (n < 10 ? 5 : 0))))
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  const phone = await openPage(t, browser, club.plenum, `${await vote.pathOf(ada)}/vote`, {
+    viewport: smallPhone,
+  })
+  await reach(phone.getByRole('checkbox'))
+  await reach(button(phone, 'Confirm this count'))
+  await assertInSight(phone.getByText(/^Encrypting the papers: \d+ of 50/))
+  await picture(phone, 'vote-post-encrypting')
+  await until('it is counted', async () => (await vote.phase()) === 'over', 120_000)
+})

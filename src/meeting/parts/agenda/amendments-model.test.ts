@@ -10,27 +10,24 @@ import { wordsBelow } from '../../../page/client/ballot/words.ts'
 import { asWorded, isOvertaken, wordsAtClashes } from './standing/amended.ts'
 import { numbersOf, paragraphsOf } from './standing/paragraphs.ts'
 import { type Passage, passagesOf } from './standing/passages.ts'
+import { besideCarried } from './standing/wording.ts'
 import { unconfirmedOf, workIn } from './standing/work-in.ts'
 
 const repeated = 'The treasurer reports on this to the next general meeting.'
 const spending = (figure: number): string => `The board may spend up to ${figure} euros a year. ${repeated}`
-
-/** It is added anywhere, and never changed: if a paragraph were changed and also copied, no comparison could tell which is which. */
-const refrain = 'So be it.'
 
 /** A motion has copies or moves: a paragraph that is moved past its copy keeps its words, but nobody can tell its number. */
 function editedFrom(text: string, figure: number, hasCopies: boolean, random: Random): string {
   const lines = paragraphsOf(text)
   for (let left = random.pick([1, 1, 2]); left > 0; left--) {
     const at = random.below(lines.length)
-    if (lines[at] === refrain) continue
     random.pick([
       () => (lines[at] = lines[at].replace(/\d+/, `${figure}`)),
       () => (lines[at] += ` It ends in ${figure}.`),
       () => lines.splice(at, random.pick([1, 1, 2])),
       () => lines.splice(at + random.below(2), 0, spending(figure + left)),
       () => lines.splice(at + 1, 0, `Song ${figure + left} is sung.`),
-      () => lines.splice(random.below(lines.length), 0, ...(hasCopies ? [refrain] : lines.splice(at, 1))),
+      () => lines.splice(random.below(lines.length), 0, ...(hasCopies ? [lines[at]] : lines.splice(at, 1))),
     ])()
   }
   return lines.join(text.includes('\n\n') ? '\n\n' : '\n')
@@ -99,7 +96,8 @@ function play(random: Random, seen: Set<string>): void {
     if (random.chance(0.1)) meeting.reload()
     const waiting = agenda().filter(({ parent, voted, state }) => parent && !voted && state !== 'withdrawn')
     if (waiting.length === 0) return
-    const [one, before] = [random.pick(waiting), itemOf(1)]
+    const before = itemOf(1)
+    const one = besideCarried(agenda(), before, random.pick(waiting))
     if (carried.length > 0 && random.chance(0.15)) {
       const last = carried.pop()
       give({ type: 'annul', item: last.id, reason: 'Miscounted' })

@@ -121,3 +121,29 @@ testMeetings(
   ],
   [[put(on(2)), ({ lines }) => assert.match(lines.join('\n'), /Question 2.*\[1002 → 15\]/), 'done']],
 )
+
+const sections = (rowing: number, sailing?: number): string =>
+  ['Rowing', `Adults pay ${rowing}.`, ...(sailing ? ['Sailing', `Adults pay ${sailing}.`] : [])].join('\n')
+const carryAs = (id: number, text: string) => [hold(on(id), 0), edit(1, { text })]
+const wordAs = (id: number, original: string, text: string) => ({ type: 'reword', item: id, original, text })
+
+testMeetings(
+  'an amendment does not land on a copy of its paragraph, once the paragraph itself has changed',
+  [
+    motion('Fees', { text: sections(60) }),
+    [sections(60, 60), sections(70), sections(80)].map((text) => ({ type: 'amend', item: 1, text })),
+    open,
+    carryAs(2, sections(60, 60)),
+    wordAs(3, sections(60, 60), sections(70, 60)),
+    carryAs(3, sections(70, 60)),
+  ],
+  [
+    [put(on(4)), 'amendmentOvertaken'],
+    [wordAs(4, sections(70, 60), sections(80, 60)), put(on(4)), 'done'],
+    [
+      { type: 'fall', item: 4 },
+      edit(1, { text: `Fees\n${sections(70, 60)}` }),
+      item(4, { state: 'withdrawn' }),
+    ],
+  ],
+)

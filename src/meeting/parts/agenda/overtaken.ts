@@ -6,6 +6,7 @@ import { refuse } from '../../model/rejections.ts'
 import { amendmentOf, usualTitle } from './amendment.ts'
 import { changeItem, isOn, itemOf, noItem, type Patch } from './items.ts'
 import { goesBeyond, isOvertaken } from './standing/amended.ts'
+import { besideCarried } from './standing/wording.ts'
 import { presentText } from './standing/work-in.ts'
 import { amendedMotion } from './tree.ts'
 import type { Agenda, Item, Overtaking } from './types.ts'
@@ -19,7 +20,8 @@ function rewording(
   if (motion.amended) return refuse('textUnconfirmed')
   const fields = amendmentOf(agenda, { ...words, item: motion.id }, asked)
   if (isRejection(fields)) return fields
-  if (goesBeyond(words.original, amendment, words.text)) return refuse('beyondAmendment')
+  if (goesBeyond(words.original, besideCarried(agenda, motion, amendment), words.text))
+    return refuse('beyondAmendment')
   const { title, text, original = '', numbers } = amendment
   const hasUsualTitle = title === usualTitle(motion, original, text)
   return {
@@ -39,7 +41,8 @@ export function settleOvertaken(
   const amendment = itemOf(agenda, command.item)
   const motion = itemOf(agenda, amendedMotion(amendment))
   if (!amendment || !motion || !isOn(amendment)) return noItem
-  if (!isOvertaken(presentText(agenda, motion), amendment)) return refuse('notOvertaken')
+  if (!isOvertaken(presentText(agenda, motion), besideCarried(agenda, motion, amendment)))
+    return refuse('notOvertaken')
   const patch =
     command.type === 'fall'
       ? ({ state: 'withdrawn', hasFallen: true } as const)
@@ -64,6 +67,6 @@ export function withOvertakenRestored(agenda: Agenda, motion: Item): Agenda {
       ...asMoved,
       ...(hasFallen && { hasFallen: false, state: 'planned' as const }),
     }
-    return isOvertaken(present, restored) ? item : restored
+    return isOvertaken(present, besideCarried(agenda, motion, restored)) ? item : restored
   })
 }

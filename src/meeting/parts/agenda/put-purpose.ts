@@ -20,7 +20,7 @@ import { decidingCount, isCarried } from './outcome.ts'
 import { isOvertaken } from './standing/amended.ts'
 import { presentText } from './standing/work-in.ts'
 import { allClausesOf, clausesOf, motionsAbove, purposeOf, rivalsOf, wholeOf } from './standing/relations.ts'
-import { topicsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
+import { besideCarried, topicsOf, isRewritten, titleOf, wordsOfWhole } from './standing/wording.ts'
 import { amendedMotion, isAmendment } from './tree.ts'
 import type { Agenda, Item } from './types.ts'
 
@@ -89,7 +89,11 @@ function orderRefusal(agenda: Agenda, item: Item, all: readonly Item[]): Rejecti
   // A count takes the place of a declaration, and so annuls it.
   if (isAmendment(item) && isCarried(item) && !decidingCount(item)?.declared) return refuse('decidedBefore')
   const motion = itemOf(agenda, amendedMotion(item))
-  if (motion && !isCarried(item) && isOvertaken(presentText(agenda, motion), item))
+  if (
+    motion &&
+    !isCarried(item) &&
+    isOvertaken(presentText(agenda, motion), besideCarried(agenda, motion, item))
+  )
     return refuse('amendmentOvertaken', { item: item.label })
   const clauses = allClausesOf(agenda, item).filter((one) => isOn(one) && one.state !== 'postponed')
   return clauses.map(({ id }) => putRefusal(agenda, id)).find(Boolean) ?? null

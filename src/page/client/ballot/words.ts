@@ -6,7 +6,7 @@ import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda
 import { asAmended } from '../../../meeting/parts/agenda/standing/amended.ts'
 import { hasNumbers } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
 import { numberedText } from '../../../meeting/parts/agenda/standing/work-in.ts'
-import { carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
+import { besideCarried, carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
 import { type PutWords, textToShow } from '../../../meeting/voting/words.ts'
 import { type Item, type ShownWords, textBelow, withText } from '../live/assembly/items.ts'
@@ -55,7 +55,7 @@ export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
   const present = numberedText(agenda, motion)
-  const text = asAmended(present.text, item)
+  const text = asAmended(present.text, besideCarried(agenda, motion, item))
   if (text === null) return item
   return hasNumbers(present) ? { ...item, present } : { text, original: present.text }
 }

@@ -4,8 +4,15 @@
 import { compare, type Comparison, isAddition, isStriking, type Run } from './comparison.ts'
 import { isParagraph, keysOf } from './paragraphs.ts'
 
-/** `text` is the motion as the amendment would leave it, and `original` the text that it was moved on. */
-export type Amendment = Readonly<{ text: string; original?: string | undefined }>
+/**
+ * `text` is the motion as the amendment would leave it, and `original` the text that it was moved on. One that has yet to
+ * be put has the motion's `carried` amendments.
+ */
+export type Amendment = Readonly<{
+  text: string
+  original?: string | undefined
+  carried?: readonly Amendment[]
+}>
 
 /** One of an amendment's changes. Here `from` and `to` count the paragraphs of the present text. */
 export type PlacedChange = Run & Readonly<{ isClash: boolean }>
@@ -67,9 +74,32 @@ function confusableIn(comparison: Comparison): Set<string> {
   ])
 }
 
+/** It stands for a paragraph that is known to be gone. No text has it. */
+const gone = '\0'
+
+function keysChangedBy({ text, original = text }: Amendment): string[] {
+  const { before, changes } = compare(original, text)
+  return changes.flatMap(({ from, to }) => before.slice(from, to))
+}
+
+/** How the text has changed. An amendment's paragraph that a carried one has changed is gone, even if a copy has been added. */
+function comparedSince(present: string, amendment: Amendment): Comparison {
+  const { original = present, carried = [] } = amendment
+  const since = compare(original, present)
+  if (original === present || carried.length === 0) return since
+  const [had, has] = [copiesIn(since.before), copiesIn(since.after)]
+  const changed = new Set(carried.flatMap(keysChangedBy))
+  const copied = new Set(
+    keysChangedBy(amendment).filter((key) => changed.has(key) && had.get(key) === has.get(key)),
+  )
+  if (copied.size === 0) return since
+  return compare(since.before.map((key) => (copied.has(key) ? gone : key)).join('\n'), present)
+}
+
 /** Where each change of an amendment falls in the present text. An addition follows those that were made at its place. */
-export function placedIn(present: string, { original = present, text }: Amendment): PlacedChange[] {
-  const [own, since] = [compare(original, text), compare(original, present)]
+export function placedIn(present: string, amendment: Amendment): PlacedChange[] {
+  const { original = present, text } = amendment
+  const [own, since] = [compare(original, text), comparedSince(present, amendment)]
   const confusable = confusableIn(since)
   const placed: PlacedChange[] = []
   for (const change of own.changes) {

@@ -93,6 +93,16 @@ export const wordingLeft = (clause: Clause): string => clause.outcome?.words ?? 
 export const carriedAmendments = <Item extends Clause>(items: readonly Item[], { id }: Clause): Item[] =>
   items.filter((one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried')
 
+/** An amendment as it has to be placed before its vote. */
+export const besideCarried = <Item extends Clause>(
+  items: readonly Item[],
+  motion: Clause,
+  amendment: Item,
+): Item & { carried: Item[] } => ({
+  ...amendment,
+  carried: carriedAmendments(items, motion).filter(({ id }) => id !== amendment.id),
+})
+
 const earlierWordings = (items: readonly Clause[], item: Clause): string[] => [
   wordingAsMoved(item),
   ...carriedAmendments(items, item).flatMap(({ original }) => original || []),

@@ -8,6 +8,7 @@ import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import { asWorded, isOvertaken, wordsAtClashes } from '../../../../meeting/parts/agenda/standing/amended.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
+import { besideCarried } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { presentText, unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import type { SilenceData } from '../../../../meeting/parts/sittings/data.ts'
 import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
@@ -107,9 +108,10 @@ function amendedOf({ agenda }: State, item: Item, wording: string | undefined): 
   return { type: 'amended', item, text: wording ?? text, toWord }
 }
 
-function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording']): Phase | null {
-  const motion = itemWith(agenda, amendedMotion(item))
-  if (!motion || motion.voted || item.voted) return null
+function overtakenOf({ agenda }: State, amendment: Item, rewording: Local['rewording']): Phase | null {
+  const motion = itemWith(agenda, amendedMotion(amendment))
+  if (!motion || motion.voted || amendment.voted) return null
+  const item = besideCarried(agenda, motion, amendment)
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, item)) return null
   const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, item)

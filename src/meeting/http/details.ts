@@ -4,7 +4,7 @@ import { readConvening } from '../preparation/convening.ts'
 import { clubRulesFile, readClubRules } from '../../secretariat/club-rules.ts'
 import { listPapers, PaperRemoved, pdfHeaders, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
-import { readVoidVotes } from '../store/load.ts'
+import { readDeclaredVotes, readVoidVotes } from '../store/load.ts'
 import { readNextTerms } from '../store/next-terms.ts'
 import { shownResult } from '../voting/poll.ts'
 import { readerHeaders, toId } from './readers.ts'
@@ -82,6 +82,15 @@ export const detailRoutes = [
     unknown: 'There is no such meeting',
     handle: async ({ sql, read, caller }) =>
       (await read(() => readVoidVotes(sql, caller.meeting))).map(shownResult),
+  }),
+  keyRoute({
+    method: 'GET',
+    path: 'declared-votes.json',
+    summary: 'Lists the declarations of which a count can still be demanded, as in `pollend`.',
+    allows: deskUsers,
+    unknown: 'There is no such meeting',
+    handle: async ({ sql, read, caller }) =>
+      (await read(() => readDeclaredVotes(sql, caller.meeting))).map(shownResult),
   }),
   keyRoute({
     method: 'GET',

@@ -148,6 +148,16 @@ export async function readVoidVotes(sql: ISql, meeting: number): Promise<PollRes
     .map((one) => (one.outcome ? one : { ...one, tally: null }))
 }
 
+/** The declarations of which a count can still be demanded. */
+export async function readDeclaredVotes(sql: ISql, meeting: number): Promise<PollResult[]> {
+  const rows = await sql<{ poll: EndedPollRow }[]>`
+    select ${endedPoll(sql)} poll from plenum.poll o
+    where meeting_id = ${meeting} and declared is not null and demands_closed_at is null
+      and outcome is not null and annulled is null
+    order by o.id`
+  return rows.map(({ poll }) => endedPollFrom(poll))
+}
+
 const fromRow = (row: MeetingRow): StoredMeeting => ({
   name: withoutDirections(row.name),
   state: stateOf(row.state),

@@ -2,6 +2,7 @@
 
 import type { Outcome, QuestionTerms } from '../assembly/data.ts'
 import { isRanked } from './ranks.ts'
+import { isOnOneName } from './uncontested.ts'
 
 /** `paper` is all that was counted in the hall. Null is withheld. */
 export type Part = {
@@ -17,9 +18,10 @@ type Held = { [Term in 'mode' | 'manner' | 'election']?: QuestionTerms[Term] | u
 export const isByHand = ({ mode, manner, election }: Held): boolean =>
   manner ? manner === 'hands' : mode !== 'secret' && !isRanked(election?.method)
 
-/** Where hands were raised, a vote for nobody is an abstention, and no blank paper. */
+/** Where hands were raised or the ballot offered to abstain, a vote for nobody is an abstention, and no blank paper. */
 export const isBlankAbstention = (result?: (Held & { outcome?: Outcome | null }) | null): boolean =>
-  result?.outcome?.hall !== undefined && isByHand(result)
+  (result?.outcome?.hall !== undefined && isByHand(result)) ||
+  isOnOneName(result?.election, result?.outcome?.tally.length ?? 0)
 
 /** The parts of an outcome, in the order in which they are shown; none unless it has several, and shows them. */
 export function partsIn(

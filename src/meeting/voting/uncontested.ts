@@ -7,6 +7,10 @@ export const isUncontested = (
   names: readonly string[],
 ): boolean => !reopen && names.length > 0 && names.length <= seats
 
+/** Whether the ballot asks about one candidate alone. It then has a motion's three answers, and no mark is an abstention. */
+export const isOnOneName = (election: Readonly<{ method: string }> | undefined, names: number): boolean =>
+  election?.method === 'each' && names === 1
+
 type Kept<Least> = { seats: number; by?: 'heads' | 'shares'; leastCast?: Least }
 
 /** The election as yes or no for each name. It still counts heads or shares, and needs as many votes. */

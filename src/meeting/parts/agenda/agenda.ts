@@ -67,6 +67,7 @@ import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
 import { lackOf } from '../../voting/verdict.ts'
 import { withoutDirectionsIn } from '../../../hub/text.ts'
+import { closeDemands } from '../declared/closing.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -137,15 +138,18 @@ function patchItem(
 function importItems(
   meeting: InAssembly,
   by: Attendee,
-  { items: given, replace, wording }: v.InferOutput<typeof ItemsFields>,
+  { items: given, parent, replace, wording }: v.InferOutput<typeof ItemsFields>,
 ): Change | Rejection {
   const before = meeting.assembly.parts.agenda
   const isFixed = meeting.state !== 'pending'
   if (replace && isFixed) return isOpened
+  if (replace && parent !== undefined) return refuse('invalid', { field: 'parent' })
   const items = withPeople(given, (member) => nameIn(meeting, member))
   if (isRejection(items)) return items
   const firstId = nextItemId(meeting.assembly)
-  const after = replace ? replaceItems(before, items, firstId) : appendItems(before, items, isFixed, firstId)
+  const after = replace
+    ? replaceItems(before, items, firstId)
+    : appendItems(before, items, isFixed, firstId, parent)
   if (isRejection(after)) return after
   return withActs(become(before, after, [], wording), newCandidacies(before, after, by.name))
 }
@@ -196,8 +200,8 @@ function go({ assembly, state, poll }: InAssembly, by: Attendee, id: number | nu
   const left = leaveDebate(assembly.parts.floor, by, next !== undefined)
   if (isRejection(gone)) return gone
   const moved = left ? both(gone, left) : gone
-  if (!next || !assembly.parts.declared.some(({ openTo }) => openTo)) return moved
-  return both(moved, changeIn('declared', [], { type: 'demandsClosed' }, { type: 'demandsClosed' }))
+  const closing = next && closeDemands(assembly, next)
+  return closing ? both(moved, closing) : moved
 }
 
 /** Closes the current item when the meeting is finished. */

@@ -242,5 +242,5 @@ export type { Relation, WholeFate } from './standing/data.ts'
 
 export type { ElectedOffice } from '../office/data.ts'
 
-/** The members whom an entry of the command `items` names, by their ids. */
-export type ItemPeople = { candidates?: number[]; mover?: number; seconder?: number }
+/** The members whom an entry of the command `items` names, by their ids. A candidate who is no member has a name instead. */
+export type ItemPeople = { candidates?: (number | string)[]; mover?: number; seconder?: number }

@@ -19,15 +19,16 @@ export type Imported = Readonly<{
 }> &
   NamedFields
 
-/** Adds items to the end of the agenda: all, or none. */
+/** Adds items to the end of the agenda, or of the sub-items of `under`: all, or none. */
 export function appendItems(
   agenda: Agenda,
   items: readonly (Patch & NamedFields & { level?: number })[],
   isFixed: boolean,
   firstId: number,
+  under: number | null = null,
 ): Agenda | Rejection {
   let after = agenda
-  const parents = parentIndexes(items).map((index) => (index === -1 ? null : firstId + index))
+  const parents = parentIndexes(items).map((index) => (index === -1 ? under : firstId + index))
   for (const [at, { level: _, candidates, ...item }] of items.entries()) {
     const added = addItem(after, { ...item, parent: parents[at] ?? null }, null, isFixed, firstId + at)
     const named = withStanding(added, firstId + at, candidates)

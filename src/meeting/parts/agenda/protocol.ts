@@ -132,9 +132,13 @@ export const RewordFields = v.object({
 
 export const RemoveFields = v.object({ item: id('item') })
 
+const typedName = v.pipe(line('name'), v.nonEmpty(missing('name')))
+
 const People = v.object(
   {
-    candidates: v.exactOptional(v.array(id('people'), invalid('people'))),
+    candidates: v.exactOptional(
+      v.array(v.union([id('people'), typedName], invalid('people')), invalid('people')),
+    ),
     mover: v.exactOptional(id('people')),
     seconder: v.exactOptional(id('people')),
   },
@@ -170,9 +174,13 @@ const WordingFields = v.object(
   missing('text'),
 )
 
-/** Several items at once, each like a proposal. `wording` is the rest of the invitation that they were taken from. */
+/**
+ * Several items at once, each like a proposal. They go under `parent`, if there is one. `wording` is the rest of the
+ * invitation that they were taken from.
+ */
 export const ItemsFields = v.object({
   items: v.pipe(v.array(ImportedFields, missing('items')), v.nonEmpty(missing('items'))),
+  parent: v.exactOptional(id('parent')),
   replace: v.optional(v.boolean(invalid('replace')), false),
   wording: v.exactOptional(WordingFields),
 })
@@ -183,7 +191,7 @@ const noOne = missing('user')
 const person = {
   item: id('item'),
   user: v.optional(v.nullable(idField(noOne)), null),
-  name: v.optional(v.nullable(v.pipe(line('name'), v.nonEmpty(missing('name')))), null),
+  name: v.optional(v.nullable(typedName), null),
   proposer: v.exactOptional(line('proposer')),
   seconder: v.exactOptional(line('seconder')),
 }

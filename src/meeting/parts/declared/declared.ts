@@ -20,7 +20,8 @@ function lastEnded({ result }: InAssembly): EndedQuestion[] {
 }
 
 function afterFact(question: EndedQuestion, fact: DeclaredTypes['fact']): EndedQuestion {
-  if (fact.type === 'demandsClosed') return { ...question, openTo: null }
+  if (fact.type === 'demandsClosed')
+    return fact.except.includes(question.poll) ? question : { ...question, openTo: null }
   const { poll, member, name } = fact
   return poll === question.poll ? { ...question, demands: [...question.demands, { member, name }] } : question
 }

@@ -19,7 +19,8 @@ export const declaredStore: PartStore<'declared'> = {
       change.type === 'demandsClosed'
         ? await tx`
           update plenum.poll set demands_closed_at = now()
-          where meeting_id = ${meeting} and declared is not null and demands_closed_at is null`
+          where meeting_id = ${meeting} and declared is not null and demands_closed_at is null
+            and id <> all(${change.except as number[]}::bigint[])`
         : await tx`
           insert into plenum.count_demand (meeting_id, poll_id, member_id, name, recorded_by)
           values (${meeting}, ${change.poll}, ${change.member}, ${change.name}, ${change.recordedBy})`

@@ -30,14 +30,14 @@ export type EndedQuestion = QuestionSubject & {
   hasQuorum: boolean
   /** It was annulled as a slip in typing up, so the meeting never held it. */
   isMistyped: boolean
-  /** Null unless it was declared, and no item has begun since. */
+  /** Null unless it was declared, and a count can still be demanded. */
   openTo: DemandRight | null
   demands: CountDemand[]
 }
 
 type DeclaredChange =
   | ({ type: 'countDemanded'; poll: number; recordedBy: string | null } & CountDemand)
-  | { type: 'demandsClosed' }
+  | { type: 'demandsClosed'; except: readonly number[] }
 
 export type DeclaredTypes = {
   command: { poll: number; name?: string }

@@ -13,6 +13,7 @@ import { Link, MainButton } from './step.tsx'
 import { answersOf, howTo, needsSentence, toCorrect } from './terms.ts'
 import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
+import { isOnOneName } from '../../../meeting/voting/uncontested.ts'
 
 /** A vote that the user can cast: their own, or one held as proxy. `stored` is what it says so far. */
 export type Voter = Readonly<{ for: number; name: string; isOwn: boolean; stored: Choice | null }>
@@ -33,7 +34,7 @@ type MarkingProps = {
 
 /**
  * Takes the user from an empty paper to their votes. One paper serves for all of them, unless they go through them one
- * by one; those, and the papers of an election, are reviewed before they are cast.
+ * by one; those, and the papers of an election, are reviewed before they are cast. An open vote on one name is cast as on a motion.
  */
 export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProps): JSX.Element {
   const { election, answers } = poll
@@ -68,6 +69,8 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
   }
   const look = isCompact ? 'slim' : 'main'
   const isFinal = poll.mode === 'secret'
+  const hasMarks = election !== undefined && !isOnOneName(election, answers.length)
+  const isReviewed = isApart || hasMarks || (election !== undefined && isFinal)
   const top = useTop(`${isReview} ${turn}`)
 
   if (isReview)
@@ -87,7 +90,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
                     onMark={(marks) => choose(marks, one)}
                   />
                 ) : (
-                  <b translate={!election}>{choiceText(poll, one.choice)}</b>
+                  <b translate={!hasMarks}>{choiceText(poll, one.choice)}</b>
                 )}
                 <LeftOut terms={poll} choice={one.choice} />
               </li>
@@ -107,7 +110,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
   const hasNext = isApart && at < voters.length - 1
   const goOn = (): void => {
     if (hasNext) mark({ turn: at + 1 })
-    else if (election || isApart) review(true)
+    else if (isReviewed) review(true)
     else cast()
   }
   const fault = toCorrect(poll, choice)
@@ -116,8 +119,8 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
       return t(election && election.method !== 'each' ? 'cast.markFirst' : 'cast.chooseFirst')
     if (fault) return fault
     if (hasNext) return t('cast.next', { name: voters[at + 1]?.name ?? '' })
-    if (election && Array.isArray(choice)) return reviewLabel(election, choice)
-    if (isApart) return t('cast.review')
+    if (hasMarks && Array.isArray(choice)) return reviewLabel(election, choice)
+    if (isReviewed) return t('cast.review')
     return t('cast.answer', { n: voters.length, answer: choiceText(poll, choice) })
   }
   const isForOthers = voters.length > 1 || voters[0]?.isOwn === false
@@ -163,7 +166,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
         )}
         {onKeep && <Link onPress={onKeep}>{t('cast.keep')}</Link>}
         {/* The link keeps its room, or the first mark would shorten the page and move the paper. */}
-        {election && (
+        {hasMarks && (
           <span style={{ visibility: choice === null ? 'visible' : 'hidden' }}>
             <Link
               onPress={() => {

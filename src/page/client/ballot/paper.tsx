@@ -8,6 +8,7 @@ import { Names } from './paper-names.tsx'
 import { Ranking } from './paper-ranking.tsx'
 import { answersOf, type Asked } from './terms.ts'
 import { t } from './texts.ts'
+import { isOnOneName } from '../../../meeting/voting/uncontested.ts'
 
 /** What can be chosen. A secret ballot that has no abstention can be left blank, which is the last of these. */
 function optionsOf(terms: Asked): readonly string[] {
@@ -16,6 +17,11 @@ function optionsOf(terms: Asked): readonly string[] {
 }
 
 export const noMarks = ({ answers }: Asked): Marks => answers.map(() => 0)
+
+const marksOfAnswers = [1, -1, 0]
+
+const markText = (mark = 0): string =>
+  t(mark === 1 ? 'answer.yes' : mark === -1 ? 'answer.no' : 'answer.abstain')
 
 type PaperProps = {
   name: string
@@ -48,6 +54,20 @@ export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Elemen
         />
       </>
     )
+  if (isOnOneName(election, answers.length))
+    return (
+      <>
+        <p class="bloc" dir="auto">
+          <b translate={false}>{answers[0]}</b>
+        </p>
+        <Answers
+          name={name}
+          answers={marksOfAnswers.map(markText)}
+          chosen={Array.isArray(choice) ? marksOfAnswers.indexOf(choice[0] ?? 0) : null}
+          onChoose={(answer) => onChoose([marksOfAnswers[answer] ?? 0])}
+        />
+      </>
+    )
   const paper = {
     name,
     answers,
@@ -63,17 +83,16 @@ export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Elemen
 export function choiceText(terms: Asked, choice: Choice): string {
   if (typeof choice === 'number') return optionsOf(terms)[choice] ?? ''
   const [answers, { election }] = [answersOf(terms), terms]
+  if (isOnOneName(election, answers.length)) return markText(choice[0])
   if (markedIn(choice) === 0) return t('answer.blank')
   if (isRanked(election?.method)) return rankingText(answers, choice)
   if (election?.method !== 'each') return t.list(answers.filter((_, index) => choice[index] === 1))
-  const said = (mark = 0): string =>
-    t(mark === 1 ? 'answer.yes' : mark === -1 ? 'answer.no' : 'answer.abstain')
-  return answers.map((name, index) => `${name} (${said(choice[index])})`).join(', ')
+  return answers.map((name, index) => `${name} (${markText(choice[index])})`).join(', ')
 }
 
 /** The names without a mark, which the voter may not have seen. */
 export function LeftOut({ terms, choice }: { terms: Asked; choice: Choice }): JSX.Element | null {
-  if (typeof choice === 'number') return null
+  if (typeof choice === 'number' || isOnOneName(terms.election, choice.length)) return null
   const names = terms.answers.filter((_, n) => choice[n] === 0 && !terms.election?.withdrawn?.includes(n))
   const method = terms.election?.method
   // With yes or no for each name, the words of a marked paper have them all.

@@ -16,6 +16,7 @@ import type {
 import { reasonTexts, t } from './texts.ts'
 import type { Manner } from '../../../meeting/parts/hall/data.ts'
 import { answerLabel } from '../../../meeting/voting/answer-roles.ts'
+import { isOnOneName } from '../../../meeting/voting/uncontested.ts'
 
 /** What a prepared question, a vote under way and a result have in common. Without a kind it is a plain poll. */
 export type Asked = Readonly<{
@@ -133,6 +134,7 @@ export const onlySentences = ({
 /** How an election's paper is marked. */
 export function howTo(election: Election, names: number): string {
   const { method, seats, unranked = 'last', reopen, withdrawn = [], openTie } = election
+  if (isOnOneName(election, names)) return t('how.one')
   const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats: Math.min(seats, names) })
   const left = isByPairs(method) ? [t(unranked === 'last' ? 'how.last' : 'how.noOpinion')] : []
   if (isByPoints(method)) left.push(t('how.all', { withdrawn: String(withdrawn.length > 0) }))

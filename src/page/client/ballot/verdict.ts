@@ -6,7 +6,7 @@ import { sharesTurnout, thresholdSentence } from './shares.tsx'
 import { isAgreement, isUncounted } from '../../../meeting/voting/declaration.ts'
 import { answersOf, onlySentences } from './terms.ts'
 import { outcomeTexts, reasonTexts, t } from './texts.ts'
-import { isByHand } from '../../../meeting/voting/parts.ts'
+import { isBlankAbstention } from '../../../meeting/voting/parts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
 import { type Reason, reasonText } from '../../../meeting/voting/reason-words.ts'
 import { type MotionOutcome, outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
@@ -134,15 +134,13 @@ export function reasonsOf(result: Result, isFinal = false, shown: readonly Reaso
   ]
 }
 
-export const turnoutOf = (
-  { electors, notVoted, blank, unread = 0, ...outcome }: Outcome,
-  { invalid = 0, ...terms }: Result,
-): string =>
-  [
+export const turnoutOf = (outcome: Outcome, { invalid = 0, ...terms }: Result): string => {
+  const { electors, notVoted, blank, unread = 0 } = outcome
+  return [
     t('result.turnout', { n: electors - notVoted + invalid, of: electors }),
     ...(blank > 0
       ? [
-          t(outcome.hall && isByHand(terms) ? 'result.abstained' : 'result.blank', {
+          t(isBlankAbstention({ ...terms, outcome }) ? 'result.abstained' : 'result.blank', {
             n: blank,
           }),
         ]
@@ -150,6 +148,7 @@ export const turnoutOf = (
     ...(unread + invalid > 0 ? [t('result.void', { n: unread + invalid })] : []),
     ...sharesTurnout(outcome),
   ].join(' ')
+}
 
 /** A result for screen readers, or null if no rule decided it. */
 export const spokenResult = (result: Result, agenda: readonly Item[] = []): string | null =>

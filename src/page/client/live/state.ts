@@ -129,6 +129,8 @@ export type State = Reading &
     results: readonly Result[]
     /** At a desk: the last vote of each item, where that was cancelled or annulled. Null until those are read. */
     voidVotes?: readonly Result[] | null
+    /** At a desk: the open declarations, if a count is demanded of one that this page has not seen. */
+    declaredVotes?: readonly Result[] | null
     /** At a desk: what stays chosen from the items' votes. Null until it is read. */
     nextTerms?: NextTerms | null
     /** Whether `nextTerms` are being read again, after a vote or an edit. */
@@ -136,6 +138,8 @@ export type State = Reading &
     /** At a desk: whether the question of `result` cannot be asked again yet. */
     isJustEnded?: boolean
     unstarted?: UnstartedChoices | undefined
+    /** At a desk: the unopposed offices that the chair has left out of the one press. */
+    unticked?: readonly number[] | undefined
     /** Whether the page may have been sent only the lines that members get in a crowd. */
     wasInCrowd: boolean
     /** The last poll whose end the page saw, and the item that was under way then. */
@@ -515,11 +519,15 @@ export const isInLobby = (phase: Phase): boolean => phase.type === 'ended' && ph
 const itemUnderWay = ({ agenda }: State): number | null =>
   agenda.find(({ state }) => state === 'now')?.id ?? null
 
-/** The last result, unless the assembly has gone on: under another item's title it would seem to be that item's. */
+/**
+ * The last result, unless the assembly has gone on: under another item's title it would seem to be that item's. Offices that
+ * are declared from their heading stand in its list, where the last does not hide the others.
+ */
 export function currentResult(state: State): Result | null {
   const { result, endedDuring, assembly, meeting } = state
   if (!result || !assembly) return result
   const now = itemUnderWay(state)
+  if (result.declared && result.election && result.item && now !== result.item) return null
   const isOfNow =
     now === result.item ||
     now === (endedDuring?.poll === result.id ? endedDuring.item : (result.item ?? null))

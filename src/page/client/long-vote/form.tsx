@@ -15,6 +15,7 @@ import type { VoteProps } from './voting.tsx'
 import { Vacancies } from '../ballot/decided.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { statedNeeds } from './stated-needs.ts'
+import { isOnOneName } from '../../../meeting/voting/uncontested.ts'
 
 type FormProps = VoteProps & {
   rows: readonly Row[]
@@ -74,7 +75,8 @@ type BallotProps = { row: Row; onMark: (choice: Choice | null) => void }
 function Ballot({ row, onMark }: BallotProps): JSX.Element {
   const { question, marked, stored, unsent } = row
   const { election, answers, item } = question
-  const isBlank = Array.isArray(marked) && markedIn(marked) === 0
+  const mayBeBlank = election !== undefined && !isOnOneName(election, answers.length)
+  const isBlank = mayBeBlank && Array.isArray(marked) && markedIn(marked) === 0
   const fault = toCorrect(question, unsent)
   return (
     <>
@@ -93,7 +95,7 @@ function Ballot({ row, onMark }: BallotProps): JSX.Element {
         <span class={fault ? 'fault' : 'hint'} role="status">
           {fault ?? (isBlank && voteText('answer.blank'))}
         </span>
-        {election && marked === null && (
+        {mayBeBlank && marked === null && (
           <Link onPress={() => onMark(noMarks(question))}>{voteText('paper.blank')}</Link>
         )}
         {unsent !== null && <Link onPress={() => onMark(stored?.choice ?? null)}>{t('form.undo')}</Link>}

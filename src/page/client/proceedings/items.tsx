@@ -24,6 +24,14 @@ export const takesAmendments = (
   !poll?.items?.includes(id) &&
   (meeting?.state === 'pending' || meeting?.state === 'open')
 
+/** An election that only heads its offices has no candidates of its own. */
+export const takesOwnNames = (agenda: readonly Item[], { id, kind, candidates }: Item): boolean =>
+  kind === 'election' &&
+  (candidates.length > 0 ||
+    !subItemsOf(agenda, id).some(
+      (one) => one.kind === kind && one.state !== 'withdrawn' && one.state !== 'postponed',
+    ))
+
 type LineProps = { agenda: readonly Item[]; item: Item }
 
 /** What has become of an item, in a word, or else whether it is a clause or a rival. */
@@ -42,7 +50,12 @@ function ItemBadge({ agenda, item }: LineProps): JSX.Element | null {
 }
 
 /** An item in a list: its name and outcome, with the words that were decided, who was elected or what was chosen. */
-export function ItemLine({ agenda, item }: LineProps): JSX.Element {
+export function ItemLine({
+  agenda,
+  item,
+  withCandidates,
+}: LineProps & { withCandidates?: boolean }): JSX.Element {
+  const standing = withCandidates && !item.voted ? item.candidates.filter(({ stands }) => stands) : []
   const { names = [] } = outcomeShown(item) ?? {}
   return (
     <span class="item-line">
@@ -51,17 +64,18 @@ export function ItemLine({ agenda, item }: LineProps): JSX.Element {
       </span>{' '}
       <OutcomeWords item={item} /> <OwnerLine item={item} />
       {names.length > 0 && <b dir="auto">{t.list(names)}</b>}
+      {standing.length > 0 && <small dir="auto">{t.list(standing.map(({ name }) => name))}</small>}
     </span>
   )
 }
 
-type ListProps = { items: readonly Item[]; agenda?: readonly Item[] }
+type ListProps = { items: readonly Item[]; agenda?: readonly Item[]; withCandidates?: boolean }
 
-export const ItemList = ({ items, agenda = items }: ListProps): JSX.Element => (
+export const ItemList = ({ items, agenda = items, withCandidates = false }: ListProps): JSX.Element => (
   <ol class="entries">
     {items.map((item) => (
       <li key={item.id} class={indentOf(items, item)}>
-        <ItemLine agenda={agenda} item={item} />
+        <ItemLine agenda={agenda} item={item} withCandidates={withCandidates} />
       </li>
     ))}
   </ol>
@@ -69,5 +83,5 @@ export const ItemList = ({ items, agenda = items }: ListProps): JSX.Element => (
 
 export function SubItemList({ agenda, item }: LineProps): JSX.Element | null {
   const items = subItemsOf(agenda, item.id).filter(({ label }) => label !== '')
-  return items.length > 0 ? <ItemList agenda={agenda} items={items} /> : null
+  return items.length > 0 ? <ItemList agenda={agenda} items={items} withCandidates /> : null
 }

@@ -27,7 +27,7 @@ function formWithDraft(drafts: Drafts): number | 'new' | null {
   for (const { form } of drafts.list()) {
     const place = placeOfForm(form)
     if (place?.kind === 'newItems') return 'new'
-    if (place?.kind === 'item' || place?.kind === 'subItem') return place.item
+    if (place?.kind === 'item' || place?.kind === 'subItem' || place?.kind === 'offices') return place.item
   }
   return null
 }

@@ -12,6 +12,7 @@ import { Tick } from '../choice-fields.tsx'
 import { MemberPicker } from '../member-picker.tsx'
 import { t } from '../rules/texts.ts'
 import { Backers } from './backers.tsx'
+import { nameIn } from '../../live/assembly/names.ts'
 
 /** Somebody is added, or accepts; or `leaves`. */
 export type Candidacy = Candidate & { leaves?: true }
@@ -23,15 +24,46 @@ export function commandOf(item: number, { user, name, stands, leaves }: Candidac
     : { type: 'nominate', item, ...person }
 }
 
+const isSame = (one: Candidate, other: Candidate): boolean =>
+  one.user === other.user && (one.user !== null || one.name === other.name)
+
+/** A form's unsaved changes with one more. A draft reaches the disk, so it has members only by their ids. */
+export const withCandidacy = (changes: readonly Candidacy[], change: Candidacy): Candidacy[] => [
+  ...changes.filter((other) => !isSame(change, other)),
+  change.user === null ? change : { ...change, name: '' },
+]
+
+export function candidatesAfter(
+  state: State,
+  known: readonly Candidate[],
+  changes: readonly Candidacy[],
+): Candidate[] {
+  const nameOf = (user: number): string => known.find((one) => one.user === user)?.name ?? nameIn(state, user)
+  return [
+    ...known.filter((one) => !changes.some((change) => isSame(one, change))),
+    ...changes
+      .filter(({ leaves }) => !leaves)
+      .map((one) => (one.user === null ? one : { ...one, name: nameOf(one.user) })),
+  ]
+}
+
 type ListProps = {
   state: State
   candidates: readonly Candidate[]
   onChange: (change: Candidacy) => void
   /** Whether the chair can also nominate somebody who then has to accept. */
   canNominate?: boolean
+  /** Set in a form, which a name that is only typed would otherwise leave unnoticed. */
+  mustPick?: boolean
 }
 
-export function CandidateList({ state, candidates, onChange, canNominate }: ListProps): JSX.Element {
+export function CandidateList({
+  state,
+  candidates,
+  onChange,
+  canNominate,
+  mustPick = false,
+}: ListProps): JSX.Element {
   const [isAsked, setAsked] = useState(false)
   const [leaving, setLeaving] = useState<Candidate | null>(null)
   const remove = (one: Candidate): void => onChange({ ...one, leaves: true })
@@ -61,6 +93,7 @@ export function CandidateList({ state, candidates, onChange, canNominate }: List
       <MemberPicker
         state={state}
         label={t('candidates.add')}
+        mustPick={mustPick}
         but={candidates.map(({ user }) => user)}
         onPick={({ id, name }) => onChange({ user: id, name, stands: !isAsked })}
         onName={(name) => onChange({ user: null, name, stands: !isAsked })}

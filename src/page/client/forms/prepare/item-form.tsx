@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
 import { shownTitle } from '../../ballot/shown-title.ts'
 import { BoxAhead } from '../box-ahead.tsx'
 import { Changes, MarkedWhole } from '../../kit/changes.tsx'
@@ -12,7 +11,7 @@ import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
-import { type Candidacy, CandidateList, commandOf } from './candidates.tsx'
+import { type Candidacy, CandidateList, candidatesAfter, commandOf, withCandidacy } from './candidates.tsx'
 import { List, Tick } from '../choice-fields.tsx'
 import { Pills, TextField } from '../rules/fields.tsx'
 import { hasVote, kinds } from './kinds.ts'
@@ -31,26 +30,16 @@ import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
-import { nameIn } from '../../live/assembly/names.ts'
 import { stateChange, titleAfterEdit } from './item-changes.ts'
 import { type Changed, reconcileItem } from './reconcile-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
 import { RecommendationFields } from './recommendation.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
+import { officesUnder } from './offices.ts'
+import { OfficesForm } from './offices-form.tsx'
 
 type ItemProps = PanelProps & { item: Item }
 type ItemFields = Changed & { candidacies: readonly Candidacy[]; isRewritten: boolean }
-
-const isSame = (one: Candidate, other: Candidate): boolean =>
-  one.user === other.user && (one.user !== null || one.name === other.name)
-
-const withMemberNamed = (one: Candidacy, nameOf: (user: number) => string): Candidacy =>
-  one.user === null ? one : { ...one, name: nameOf(one.user) }
-
-const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidacy[]): Candidate[] => [
-  ...known.filter((one) => !changes.some((change) => isSame(one, change))),
-  ...changes.filter(({ leaves }) => !leaves),
-]
 
 /** All words of a motion and its clauses, titles included, for a person to make one text of. */
 function withClausesWritten(agenda: readonly Item[], motion: Item): string {
@@ -176,7 +165,9 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const { candidacies = [], isRewritten = false, ...changed } = form.changed
   // As they are typed: the stored form fills in a question that is empty.
   const [typed, setTyped] = useState<Draft | null>(null)
-  const [isAdding, setAdding] = useState(() => drafts.read(formName('subItem', known.id)) !== null)
+  const [adding, setAdding] = useState(() =>
+    (['subItem', 'offices'] as const).find((one) => drafts.read(formName(one, known.id)) !== null),
+  )
   const removal = useSend(state, onClose)
   // The clauses go only once the text that replaces them is stored.
   const { send, isBusy } = useSendDraft(state, form, () =>
@@ -184,10 +175,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
       ? removal.send(...clauses.map((one) => ({ type: 'removeitem', item: one.id }) as const))
       : onClose(),
   )
-  const nameOf = (user: number): string =>
-    known.candidates.find((one) => one.user === user)?.name ?? nameIn(state, user)
-  const named = candidacies.map((one) => withMemberNamed(one, nameOf))
-  const item: Item = { ...known, ...changed, candidates: candidatesAfter(known.candidates, named) }
+  const item: Item = {
+    ...known,
+    ...changed,
+    candidates: candidatesAfter(state, known.candidates, candidacies),
+  }
   const { id, kind, original } = item
   const change = (more: Changed): void => {
     form.change(more)
@@ -225,7 +217,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const subItems = takesSubItems(state.agenda, known) && (
     <div>
       <SubItemList agenda={state.agenda} item={known} />
-      <button type="button" class="link" onClick={() => setAdding(true)}>
+      <button type="button" class="link" onClick={() => setAdding('subItem')}>
         {ofDesk('do.addSubItem')}
       </button>
     </div>
@@ -234,7 +226,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     form.end()
     onClose()
   }
-  if (isAdding) return <SubItemForm state={state} parent={known} onClose={() => setAdding(false)} />
+  const back = (): void => setAdding(undefined)
+  const isUntouched = Object.keys(form.changed).length === 0
+  if (adding === 'subItem') return <SubItemForm state={state} parent={known} onClose={back} />
+  if (adding === 'offices')
+    return <OfficesForm state={state} heading={known} onClose={back} onSaved={isUntouched ? onClose : back} />
   if (known.voted)
     return (
       <Panel {...{ title, onClose, save }} draft={form}>
@@ -253,7 +249,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           <PrintBallots
             {...{ state, item }}
             terms={proposedTerms(terms, item, state)}
-            isSaved={Object.keys(form.changed).length === 0}
+            isSaved={isUntouched}
           />
           <Fate state={state} item={known} onClose={closeForGood} />
         </>
@@ -276,6 +272,14 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               onChange={(chosen) => recast({ kind: chosen })}
             />
           )}
+          {(isElection || officesUnder(state.agenda, known).length > 0) &&
+            takesSubItems(state.agenda, known) && (
+              <div>
+                <button type="button" onClick={() => setAdding('offices')}>
+                  {ofDesk('do.offices')}
+                </button>
+              </div>
+            )}
           <TextField
             label={kind === 'motion' ? t('item.motionText') : t('item.text')}
             value={item.text}
@@ -318,14 +322,8 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               <CandidateList
                 state={state}
                 candidates={item.candidates}
-                onChange={(one) =>
-                  form.change({
-                    candidacies: [
-                      ...candidacies.filter((other) => !isSame(one, other)),
-                      withMemberNamed(one, () => ''),
-                    ],
-                  })
-                }
+                mustPick
+                onChange={(one) => form.change({ candidacies: withCandidacy(candidacies, one) })}
               />
             ) : (
               <TextField label={t('item.mover')} value={item.mover} onChange={(mover) => change({ mover })} />

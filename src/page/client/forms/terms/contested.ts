@@ -1,15 +1,15 @@
-// An election is proposed as a secret ballot, until somebody chooses a mode.
+// An election is proposed as a secret ballot, until somebody chooses a mode for it or for another office under its item.
 
-import { minVoters } from '../../../../meeting/voting/data.ts'
+import { isSecretBallot, minVoters } from '../../../../meeting/voting/data.ts'
 import { isWeighed, majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isUncontested } from '../../../../meeting/voting/uncontested.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
-import type { Draft } from '../../live/protocol.ts'
+import type { Draft, Result } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
-import { electionOf, withMode } from './terms.ts'
+import { electionOf, termsOf, withMode } from './terms.ts'
 
-type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you' | 'agenda' | 'result' | 'details'>
+type Setting = Pick<State, 'assembly' | 'hall' | 'people' | 'you' | 'agenda' | 'results' | 'details'>
 
 function votersAmong(members: number, terms: Draft, rules: Rules): number {
   const leftOut = (terms.barred?.length ?? 0) + (rules.castingVoteOnly ? 1 : 0)
@@ -47,11 +47,42 @@ function inSecret(terms: Draft, item: Item | undefined, state: Setting): Draft |
     : withMode(terms, 'secret')
 }
 
-/** Whether the last vote was a contested election by show of hands, under the same heading. */
-function followsShowOfHands(item: Item | undefined, { agenda, result }: Setting): boolean {
-  if (!item?.parent || result?.manner !== 'hands' || !result.outcome || result.annulled) return false
-  if (!result.election || isUncontested(result.election, result.answers)) return false
-  return agenda.some(({ id, parent }) => id === result.item && parent === item.parent)
+const usualTerms = (terms: Draft, item: Item | undefined, state: Setting): Draft =>
+  inSecret(terms, item, state) ?? { ...terms, mode: 'named' }
+
+/** The server stores a vote in the hall as hidden, whatever the form had. */
+const wayOf = ({ mode = 'named', manner, seal, signers }: Result): Partial<Draft> =>
+  manner ? { mode: 'named', manner } : { mode, ...(seal && { seal }), ...(signers && { signers: true }) }
+
+const hadContest = ({ election, answers }: Result): boolean =>
+  election !== undefined && !isUncontested(election, answers)
+
+/** An open vote that was prepared for one office, or that could not be secret, says nothing of the next. */
+function wasChosen(count: Result, office: Item, state: Setting): boolean {
+  const own = termsOf(office, state)
+  const offered = own.mode || own.manner ? own : usualTerms(own, office, state)
+  const { mode, manner } = wayOf(count)
+  return isSecretBallot(count) || mode !== offered.mode || manner !== offered.manner
+}
+
+/**
+ * How the chair has held the last count of another office under the same item. An open vote passes to a contested office
+ * only from a contested one. A count that does not stand passes nothing on: a member may have asked for a secret one.
+ */
+function wayOfLastOffice(terms: Draft, item: Item | undefined, state: Setting): Partial<Draft> | undefined {
+  const { agenda, results } = state
+  const heading = item?.parent && agenda.find(({ id }) => id === item.parent)
+  if (!heading || !terms.election || isSecretBallot(heading.draft)) return undefined
+  const names = item.candidates.length > 0 ? item.candidates.map(({ name }) => name) : terms.answers
+  const isContested = !isUncontested(terms.election, names)
+  const last = results.findLast((count) => {
+    const office = agenda.find(({ id }) => id === count.item)
+    const isCounted = (count.election ?? count.bloc) && !count.declared && count.manner !== 'assent'
+    if (!isCounted || office?.parent !== heading.id || office.id === item.id) return false
+    return wasChosen(count, office, state) && (isSecretBallot(count) || hadContest(count) || !isContested)
+  })
+  const stands = last?.outcome && !last.annulled && agenda.some(({ id, voted }) => id === last.item && voted)
+  return stands ? wayOf(last) : undefined
 }
 
 /** The terms as the desk would put them. What was shown as secret stays secret, however few stand or have come. */
@@ -60,6 +91,10 @@ export function proposedTerms(terms: Draft, item: Item | undefined, state: Setti
   if (state.details.typedUpBy !== undefined && !terms.manner)
     return { ...withMode(terms, 'named'), manner: terms.mode === 'secret' ? 'paper' : 'hands' }
   if (!terms.election || terms.mode || terms.manner) return terms
-  if (followsShowOfHands(item, state)) return { ...terms, mode: 'named', manner: 'hands' }
-  return inSecret(terms, item, state) ?? { ...terms, mode: 'named' }
+  const usual = usualTerms(terms, item, state)
+  const way = wayOfLastOffice(terms, item, state)
+  // A secret ballot online may be impossible for this office, and one on paper too.
+  const isPossible =
+    way?.mode === 'secret' ? usual.mode === 'secret' : !isSecretBallot(way) || isSecretBallot(usual)
+  return way && isPossible ? { ...withMode(terms, way.mode ?? 'named'), ...way } : usual
 }

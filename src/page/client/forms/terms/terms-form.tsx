@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
@@ -49,8 +49,12 @@ type FormProps = {
   written?: { majority: string | undefined; isShared?: true }
   /** The fields for the words that are put. */
   words?: { belowQuestion: JSX.Element; belowAnswers: JSX.Element }
-  /** Set before a count whose majority is asked for. The other terms are then folded away behind `sentence`. */
-  asked?: { question: JSX.Element; sentence: string } | undefined
+  /** The question on the majority, which then has no field among the other terms. */
+  majorityQuestion?: JSX.Element | undefined
+  /** Set before a count. The terms are then folded away behind this sentence. */
+  summary?: string | undefined
+  /** What stands above the terms, and is folded with them. */
+  children?: ComponentChildren
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -60,11 +64,11 @@ const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60, untilEnded]
 export function TermsForm(props: FormProps): JSX.Element | null {
   const { id, state, item, terms, proposed = terms, together, isEach = false, written, onChange } = props
   const { assembly, limits } = state
-  const { asked } = props
-  const [isUnfolded, unfold] = useState(!asked)
+  const { majorityQuestion, summary } = props
+  const [isUnfolded, unfold] = useState(!summary)
   const form = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (asked && isUnfolded) form.current?.scrollIntoView({ block: 'end' })
+    if (summary && isUnfolded) form.current?.scrollIntoView({ block: 'end' })
   }, [isUnfolded])
   if (!assembly) return null
   const { rules } = assembly
@@ -94,9 +98,10 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       onChange={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
     />
   )
-  const isAskedApart = written ? kind === 'motion' : asked !== undefined
+  const isAskedApart = written ? kind === 'motion' : majorityQuestion !== undefined
   const fields = (
     <>
+      {props.children}
       {isCounted && isInHall(how) && <MannerField {...how} />}
       {isCounted && !manner && !written && <Modes {...how} hasSecret={rules.secretVotes === true} />}
       {election && (
@@ -154,7 +159,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {isDecided && kind !== 'motion' && <RareTerms {...props} />}
     </>
   )
-  const hasFields = isUnfolded || !asked || faultInAnswers(terms, limits) !== null
+  const hasFields = isUnfolded || !summary || faultInAnswers(terms, limits) !== null
   return (
     <div class="terms-form" ref={form}>
       {written ? (
@@ -163,10 +168,10 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         <Wording {...props} label={t('form.question')} />
       )}
       {props.words?.belowQuestion}
-      {asked?.question}
-      {asked && (
+      {majorityQuestion}
+      {summary && (
         <p class="hint terms-sentence">
-          {asked.sentence}{' '}
+          {summary}{' '}
           <button type="button" class="link" aria-expanded={hasFields} onClick={() => unfold(!isUnfolded)}>
             {t('terms.change')}
           </button>

@@ -1,6 +1,6 @@
 // The names of a meeting's forms. Each says where its draft belongs.
 
-const agendaKinds = ['item', 'subItem', 'newItems', 'details'] as const
+const agendaKinds = ['item', 'subItem', 'offices', 'newItems', 'details'] as const
 const entryKinds = ['task', 'note', 'keep'] as const
 
 export type EntryKind = (typeof entryKinds)[number]

@@ -128,6 +128,7 @@ export type AssemblyCommand =
   | {
       type: 'items'
       items: { title: string; text: string; kind?: Item['kind']; draft?: object; level?: number }[]
+      parent?: number
       replace: boolean
     }
   | ({ type: 'task'; parent: number | null; title: string } & OwnerAndDay)

@@ -45,6 +45,9 @@ import { awaitsAnswer } from '../../forms/terms/asked-majority.ts'
 import { isLastMinutes } from '../../../../meeting/voting/item-kinds.ts'
 import { atDividing, dividing, undoingDivision } from './division.ts'
 import { stateChange } from '../../forms/prepare/item-changes.ts'
+import { isSecretBallot } from '../../../../meeting/voting/data.ts'
+import { officesUnder } from '../../forms/prepare/offices.ts'
+import { freeSeats, hasDeclinedSeat, unaskedWinners, type Winner } from './winners.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Skips = MissingPersons & { silent?: SilentPeople }
@@ -168,9 +171,10 @@ function counting(state: State, result: Result): Action[] {
 }
 
 /** The first declaration of which a count is demanded, if this page knows its terms. */
-export function demandedResult({ declarations, result, results }: State): Result | null {
+export function demandedResult({ declarations, declaredVotes, result, results }: State): Result | null {
   const demanded = declarations.find(({ demandedBy }) => demandedBy.length > 0)
-  return (demanded && [result, ...results].find((one) => one?.id === demanded.poll)) ?? null
+  const known = [result, ...results, ...(declaredVotes ?? [])]
+  return (demanded && known.find((one) => one?.id === demanded.poll)) ?? null
 }
 
 /** Once a count is demanded, it is the next step. */
@@ -269,7 +273,10 @@ function atItem(state: State, item: Item): Actions {
   const hasLost = hasLostToRival(agenda, item)
   // A choice that nobody has won leaves its rivals open.
   const isStillOpen = kind === 'motion' && outcome?.verdict === 'undecided' && !hasLost
-  const [again] = repeatingRound(state, item)
+  const [again] = [
+    ...repeatingRound(state, item),
+    ...(hasDeclinedSeat(item) ? [refill(item, freeSeats(item))] : []),
+  ]
   if (voted || hasLost || item.separately)
     return {
       main: again ?? next,
@@ -346,6 +353,13 @@ const nominations = ({ id }: Item, closed: boolean): Pick<Action, 'give'> => ({
   give: [{ type: 'item', item: id, closed }],
 })
 
+const refill = (item: Item, seats: number): Action => ({
+  says: 'do.refill',
+  values: { n: seats },
+  ...nominations(item, false),
+  set: { isResultClosed: true, seats },
+})
+
 const refilling = (terms: Draft, seats: number): Draft => ({
   ...terms,
   question: t('usual.refill', { question: terms.question, n: seats }),
@@ -370,6 +384,47 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     ],
   }
 }
+
+/** The offices under an item that one press can elect, each with the commands of its own "Elect unopposed". */
+export function unopposedOffices(state: State, heading: Item): Map<Item, readonly Command[]> {
+  const unopposed = new Map<Item, readonly Command[]>()
+  if (!isChair(state) || isSecretBallot(heading.draft)) return unopposed
+  for (const office of officesUnder(state.agenda, heading)) {
+    // Where a seat would stay empty, the chair asks for more names.
+    const isFull = !office.voted && namesIn(office).length === nextTerms(state, office).election?.seats
+    const { apart } = isFull ? atNominations(state, office, null) : {}
+    if (apart?.give) unopposed.set(office, apart.give)
+  }
+  return unopposed
+}
+
+/** From their heading, the unopposed offices are elected and the answers of the elected are recorded. */
+function withOffices(state: State, heading: Item, actions: Actions): Actions {
+  const offices = officesUnder(state.agenda, heading)
+  if (offices.length === 0) return actions
+  const ticked = [...unopposedOffices(state, heading)].filter(([{ id }]) => !state.unticked?.includes(id))
+  const isOver = actions.main.says === 'wait.candidate'
+  const [main = actions.main, ...later] = [
+    ...accepting(unaskedWinners(offices)),
+    ...offices
+      .filter(hasDeclinedSeat)
+      .slice(0, 1)
+      .map((office) => beginning(state, office)),
+    isOver ? goOn(state, heading) : actions.main,
+  ]
+  const links = [...later, ...actions.links.filter(({ says }) => !isOver || says !== 'do.skipElection')]
+  if (ticked.length === 0) return { ...actions, main, links }
+  const give = ticked.flatMap(([, commands]) => commands)
+  return {
+    ...actions,
+    main,
+    links,
+    apart: { says: 'do.unopposedOffices', values: { n: ticked.length }, give },
+  }
+}
+
+const atOwnStep = (state: State, item: Item, actions: Actions): Actions =>
+  withDemanded(state, withOffices(state, item, withSubItems(state, item, actions)))
 
 function atAmended(state: State, item: Item, text: string): Actions {
   const give: Command[] = [{ type: 'item', item: item.id, ...withBase({ text }, item) }]
@@ -447,6 +502,31 @@ function puttingAnew(state: State, item: Item, result: Result): Action[] {
   return vote ? [{ ...vote, says: 'do.putAnew' }] : []
 }
 
+/** Records that all of these accept. */
+function accepting(winners: readonly Winner[]): Action[] {
+  const [first] = winners
+  const give = winners.map(({ item, name }): Command => ({
+    type: 'accept',
+    item: item.id,
+    name,
+    accepts: true,
+  }))
+  return first ? [{ says: 'do.accept', values: { n: winners.length, name: first.name }, give }] : []
+}
+
+const acceptingAndOn = (accept: Action, next: Action): Action => ({
+  says: 'do.acceptAndNext',
+  values: { ...accept.values, ...next.values },
+  give: [...(accept.give ?? []), ...(next.give ?? [])],
+})
+
+/** Whether `next` leads, without a question, to another office under the same item. */
+function isNextOffice({ agenda }: State, office: Item | undefined, next: Action): boolean {
+  const following = itemAfter(agenda, office)
+  if (!office?.parent || office.state !== 'now' || next.ask) return false
+  return following?.kind === 'election' && following.parent === office.parent
+}
+
 function atResult(state: State, result: Result): Actions {
   const { tie, runOff, leader, runnersUp, repeat, elected, emptySeats, hasDecided } = aftermathOf(
     state,
@@ -469,6 +549,9 @@ function atResult(state: State, result: Result): Actions {
       : []
   const voted = itemWith(state.agenda, result.item)
   const isOnNow = result.item === now?.id || ancestorsOf(state.agenda, voted).some((one) => one === now)
+  // A demanded count of an office is held wherever the meeting is, but what follows from it belongs to that office.
+  if (voted?.kind === 'election' && now && voted !== now && (emptySeats > 0 || tie) && !result.annulled)
+    return { main: beginning(state, voted), links: again }
   // A side question, or a vote without a result, leaves the item where it was.
   if (now && (!isOnNow || !result.outcome || result.annulled))
     return {
@@ -482,31 +565,11 @@ function atResult(state: State, result: Result): Actions {
     : tie
       ? [awaited]
       : []
-  const refill: Action[] =
-    emptySeats > 0 && now?.kind === 'election' && !tie
-      ? [
-          {
-            says: 'do.refill',
-            values: { n: emptySeats },
-            ...nominations(now, false),
-            set: { isResultClosed: true, seats: emptySeats },
-          },
-        ]
-      : []
-  const unasked = elected.filter(({ accepts }) => accepts === undefined)
-  const accept = now
-    ? unasked.map(({ name }): Command => ({ type: 'accept', item: now.id, name, accepts: true }))
-    : []
-  const due: Action[] = [
-    ...(accept.length > 0
-      ? [
-          {
-            says: 'do.accept',
-            values: { n: accept.length, name: unasked[0]?.name ?? '' },
-            give: accept,
-          } as const,
-        ]
-      : []),
+  const toRefill = emptySeats > 0 && now?.kind === 'election' && !tie ? [refill(now, emptySeats)] : []
+  const accept = accepting(
+    elected.flatMap(({ name, accepts }) => (voted && accepts === undefined ? { item: voted, name } : [])),
+  )
+  const pending: Action[] = [
     ...(runnersUp
       ? [
           {
@@ -520,31 +583,33 @@ function atResult(state: State, result: Result): Actions {
       ? [{ says: 'do.putLeader', values: { name: leader.name }, set: toRound(state, leader.terms) } as const]
       : []),
     ...(leader ? [] : toRunOff),
-    ...(elected.some(({ accepts }) => accepts === false) ? refill : []),
+    ...toRefill,
+  ]
+  // Whoever takes over a role in this meeting does so before it goes on.
+  const isOnePress = pending.length === 0 && !result.office && isNextOffice(state, voted, next)
+  const due: Action[] = [
+    ...accept.map((one) => (isOnePress ? acceptingAndOn(one, next) : one)),
+    ...pending,
     next,
     ...(leader ? toRunOff : []),
   ]
   const [main = next, ...later] = due
-  const others = [
-    ...refill.filter((one) => !due.includes(one)),
-    ...again,
-    furtherQuestion(now),
-    ...jointActions(state, now),
-  ]
+  const others = [...again, furtherQuestion(now), ...jointActions(state, now)]
   return { main, links: [...later.filter((one) => one !== awaited), ...others] }
 }
+
+const beginning = (state: State, item: Item): Action => ({
+  says: 'do.begin',
+  values: { item: shownTitle(item) },
+  ...begin(state, item),
+})
 
 function atPicked(state: State, item: Item): Actions {
   const back: Action = { says: 'do.back', set: { picked: null } }
   const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
   const takeUp: Action = { says: 'do.takeUp', give: [{ type: 'item', item: item.id, state: 'planned' }] }
   return {
-    main: {
-      says: 'do.begin',
-      values: { item: shownTitle(item) },
-      ...leavingElection(state),
-      ...begin(state, item),
-    },
+    main: { ...leavingElection(state), ...beginning(state, item) },
     beside: back,
     links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item), ...annullingOn(state, item)],
   }
@@ -614,11 +679,11 @@ function forChair(state: State, phase: Phase): Actions {
       return { main: { says: 'do.resume', give: [{ type: 'resume' }], set: { picked: null } }, links: [] }
     case 'item':
     case 'amendment':
-      return withDemanded(state, withSubItems(state, phase.item, atItem(state, phase.item)))
+      return atOwnStep(state, phase.item, atItem(state, phase.item))
     case 'picked':
       return atPicked(state, phase.item)
     case 'nominations':
-      return withSubItems(state, phase.item, atNominations(state, phase.item, phase.seats))
+      return atOwnStep(state, phase.item, atNominations(state, phase.item, phase.seats))
     case 'amending':
       return {
         main: atAmending(state, phase.item, phase.amending),

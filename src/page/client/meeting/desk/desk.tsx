@@ -23,7 +23,7 @@ import { Asleep, watchesSleepers } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { CountWriting } from './hall.tsx'
 import { Middle } from './middle.tsx'
-import { More, needsWayBack, subItemPanel, type Panel } from './more.tsx'
+import { More, needsWayBack, officesPanel, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
@@ -60,7 +60,8 @@ export function Desk({
   broughtItem,
 }: DeskProps): JSX.Element {
   const { local, change, unrecorded } = useLocal(given, useState(() => firstLocal(given))[0])
-  const state = useMemo(() => ({ ...given, unstarted: local.unstarted }), [given, local.unstarted])
+  const { unstarted, unticked } = local
+  const state = useMemo(() => ({ ...given, unstarted, unticked }), [given, unstarted, unticked])
   const { assembly, agenda, floor, meeting, poll } = state
   const [tab, showTab] = useState<Tab>('now')
   const [panel, openPanel] = useState<Panel | null>(() => takeLinkedSheet()?.type ?? null)
@@ -212,6 +213,14 @@ export function Desk({
                 <div class="step-links">
                   {folded.map(link)}
                   {takesDemands && <RecordDemand state={state} />}
+                  {editable &&
+                    editable.kind === 'election' &&
+                    !editable.voted &&
+                    takesSubItems(agenda, editable) && (
+                      <button type="button" class="link" onClick={() => open(officesPanel(editable.id))}>
+                        {t('do.offices')}
+                      </button>
+                    )}
                   {parent && takesSubItems(agenda, parent) && (
                     <button type="button" class="link" onClick={() => open(subItemPanel(parent.id))}>
                       {t('do.addSubItem')}

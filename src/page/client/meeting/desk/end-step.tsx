@@ -11,6 +11,7 @@ import { decisionsShown } from '../../proceedings/decisions.ts'
 import { DecisionList } from '../../proceedings/outcome.tsx'
 import { usePart } from '../use-part.ts'
 import { ProposalsLeft } from './proposals.tsx'
+import { UnaskedWinners } from './offices.tsx'
 
 const fewItems = 8
 
@@ -36,6 +37,7 @@ export function EndStep({ state, children }: { state: State; children?: Componen
       />
       {children}
       {!isOver && <ItemsLeftOpen open={leftOpen(agenda)} />}
+      {!isOver && <UnaskedWinners state={state} items={agenda} />}
       {!isOver && <ProposalsLeft agenda={agenda} />}
       {!isOver && <UndecidedWholes motions={agenda.filter((item) => isHalfDecided(agenda, item))} />}
       {!isOver && <UnsavedWarning state={state} />}

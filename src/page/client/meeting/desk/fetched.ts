@@ -8,6 +8,7 @@ import { read } from '../../kit/request.ts'
 
 type Answers = {
   apologies: { id: number }[]
+  'declared-votes.json': Result[]
   'minutes.json': { facts: MinutesFacts }
   'minutes.changes': Record<number, string[]>
   'next-terms.json': NextTerms

@@ -7,7 +7,15 @@ const maxInView = 3
 const usualActs: ReadonlySet<Action['says']> = new Set([
   ...(['do.next', 'do.nextAmendment', 'do.toMotion', 'do.toEnd', 'do.backTo'] as const),
   ...(['do.amend', 'do.confirm', 'do.question', 'do.skipElection', 'do.takeUp'] as const),
-  ...(['do.reopenNominations', 'do.accept', 'do.runnerUp', 'do.runOff', 'do.refill'] as const),
+  ...([
+    'do.reopenNominations',
+    'do.accept',
+    'do.acceptAndNext',
+    'do.begin',
+    'do.runnerUp',
+    'do.runOff',
+    'do.refill',
+  ] as const),
   ...([
     'do.extend',
     'do.abort',

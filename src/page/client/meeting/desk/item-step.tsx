@@ -24,6 +24,7 @@ import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 import { ChangedSinceSent } from './approval.tsx'
 import { isLeftToChair } from '../../forms/terms/asked-majority.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
+import { officesUnder } from '../../forms/prepare/offices.ts'
 
 type ItemProps = { state: State; item: Item }
 
@@ -33,7 +34,10 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
   const motion = itemWith(state.agenda, amendedMotion(item))
   const [above] = motion ? [] : ancestorsOf(state.agenda, item)
   const terms = proposedTerms(nextTerms(state, item), item, state)
-  const isToPut = !voted && (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
+  const isToPut =
+    !voted &&
+    !(kind === 'election' && officesUnder(state.agenda, item).length > 0) &&
+    (Boolean(draft) || (kind !== 'report' && kind !== 'other'))
   const barred = terms.barred?.length ?? 0
   const over = [
     above !== undefined && nameOf(above),
@@ -53,7 +57,12 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
   return <Heading over={over} title={shownTitle(item)} />
 }
 
-export function ItemStep({ state, item }: ItemProps): JSX.Element {
+/** `subItems` take the place of the plain list of those. */
+export function ItemStep({
+  state,
+  item,
+  subItems,
+}: ItemProps & { subItems: JSX.Element | null }): JSX.Element {
   const { mover, outcome, voted } = item
   const amendments = voted ? [] : openAmendments(state.agenda, item)
   return (
@@ -76,7 +85,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
         </p>
       )}
       {mayBeHeading(state.agenda, item) && <Warning>{t('item.mayBeHeading')}</Warning>}
-      <SubItemList agenda={state.agenda} item={item} />
+      {subItems ?? <SubItemList agenda={state.agenda} item={item} />}
       {amendments.length > 0 && <h3>{t('item.amendments', { n: amendments.length })}</h3>}
       {amendments.length > 1 && <p class="hint">{t('item.order')}</p>}
       <ul class="rows desk-rows">

@@ -17,6 +17,10 @@ import { SilenceStep } from './silence-step.tsx'
 import { VotingStep } from './voting-step.tsx'
 import { AskHowInvited, lacksInvitation } from './uninvited.tsx'
 import { useConvening } from '../prepare/convened-panel.tsx'
+import { officesUnder } from '../../forms/prepare/offices.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { takesOwnNames } from '../../proceedings/items.tsx'
+import { OfficeList } from './offices.tsx'
 
 type MiddleProps = {
   state: State
@@ -39,6 +43,10 @@ export function Middle({
   const mayFinish = phase.type === 'end' && isChair(state)
   const sent = useConvening(mayFinish)
   const isUninvited = mayFinish && lacksInvitation(state, sent)
+  const officesOf = (item: Item): JSX.Element | null =>
+    item.state === 'now' && officesUnder(state.agenda, item).length > 0 ? (
+      <OfficeList state={state} heading={item} onChange={onChange} />
+    ) : null
   switch (phase.type) {
     case 'prepare':
     case 'arrival':
@@ -48,12 +56,15 @@ export function Middle({
     case 'item':
     case 'amendment':
     case 'picked':
-      return <ItemStep state={state} item={phase.item} />
+      return <ItemStep state={state} item={phase.item} subItems={officesOf(phase.item)} />
     case 'nominations':
       return (
         <>
           <ItemHeading state={state} item={phase.item} />
-          <Candidates item={{ ...phase.item, candidates: candidatesLeft(phase.item) }} state={state} />
+          {officesOf(phase.item)}
+          {takesOwnNames(state.agenda, phase.item) && (
+            <Candidates item={{ ...phase.item, candidates: candidatesLeft(phase.item) }} state={state} />
+          )}
           <Wording item={phase.item} />
         </>
       )

@@ -3,7 +3,7 @@ import { hallAddress, minutesAddress, recordAddress } from '../../live/addresses
 import { Form } from '../member/forms.tsx'
 import { canGiveProxy } from '../member/proxies.tsx'
 import { Proxies } from '../member/proxy-lines.tsx'
-import { GuideLinks, ItemForm, morePanels, SubItemForm } from '../prepare/index.ts'
+import { GuideLinks, ItemForm, morePanels, OfficesForm, SubItemForm } from '../prepare/index.ts'
 import { isChair, type State } from '../../live/state.ts'
 import { hasCall } from './call.ts'
 import { adjourning, undoOpening } from './actions.ts'
@@ -23,6 +23,8 @@ import { OwnLink } from '../own-link.tsx'
 export type Panel = string | number
 
 export const subItemPanel = (parent: number): Panel => `under ${parent}`
+
+export const officesPanel = (heading: number): Panel => `offices under ${heading}`
 
 type MoreProps = {
   state: State
@@ -58,6 +60,8 @@ export function More({ state, panel, settings, onOpen, onFinish, onTable }: More
   if (item) return <ItemForm key={item.id} {...common} item={item} />
   const parent = state.agenda.find(({ id }) => subItemPanel(id) === panel)
   if (parent) return <SubItemForm {...common} parent={parent} />
+  const heading = state.agenda.find(({ id }) => officesPanel(id) === panel)
+  if (heading) return <OfficesForm {...common} heading={heading} />
   if (panel === 'followUps') return <FollowUpPanel state={state} />
   if (panel === 'checkIn') return <CheckIn state={state} />
   if (panel === 'roomList') return <RoomList {...common} />

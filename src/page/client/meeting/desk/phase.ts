@@ -35,9 +35,10 @@ export type Amending = { text: string; mover: string; seconder?: string; known: 
 
 /** Where this desk has gone without telling the server. */
 export type Local = {
-  /** The moment at which the other fields were set: they end with it, except for `unstarted`. */
+  /** The moment at which the other fields were set: they end with it, except for `unstarted` and `unticked`. */
   at: string
   unstarted?: UnstartedChoices | undefined
+  unticked?: readonly number[] | undefined
   isPrepared?: boolean
   isEnding?: boolean
   isResultClosed?: boolean
@@ -88,7 +89,7 @@ export function preparedFor({ agenda }: State, { review }: Local): string | unde
 /** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
-  if (local.at !== at) return { at, unstarted: local.unstarted }
+  if (local.at !== at) return { at, unstarted: local.unstarted, unticked: local.unticked }
   return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
 }
 

@@ -6,11 +6,12 @@ import { answersOf, Result, termsLine } from '../question/index.ts'
 import { type Aftermath, aftermathOf } from './aftermath.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Action } from './actions.ts'
-import { ActionButton, type Change, GiveButton } from './buttons.tsx'
+import { ActionButton, type Change } from './buttons.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
 import { WithoutRole } from './without-role.tsx'
+import { AnswerButton } from './offices.tsx'
 
 type ResultProps = { state: State; result: Ended; onChange: Change }
 
@@ -109,18 +110,9 @@ function Acceptance({ state, item, elected }: AcceptanceProps): JSX.Element {
             </span>
             {[true, false]
               .filter((answer) => answer !== accepts)
-              .map((answer) => {
-                const says = t(answer ? 'accept.yes' : 'accept.no')
-                return (
-                  <GiveButton
-                    key={String(answer)}
-                    state={state}
-                    command={{ type: 'accept', item, name, accepts: answer }}
-                    says={says}
-                    label={`${says}: ${name}`}
-                  />
-                )
-              })}
+              .map((answer) => (
+                <AnswerButton key={String(answer)} state={state} item={item} name={name} accepts={answer} />
+              ))}
           </li>
         ))}
       </ul>

@@ -49,6 +49,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
     <MajorityCheck {...{ state, terms }} onAnswer={(majority) => words.onChange({ ...review, majority })} />
   )
   const now = itemNow(state.agenda)
+  const hasNames = Boolean(terms.election ?? terms.bloc) && terms.answers.length > 0
   return (
     <>
       <h2 class="step-over" dir="auto">
@@ -110,20 +111,14 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           onChoose={(way) => onChange({ review: { ...review, together: way } })}
         />
       )}
-      {isUnopposed && (
-        <Tick
-          value={asksEach}
-          onChange={(asksEach) => onChange({ review: { ...review, asksEach } })}
-          label={<span class="hint">{t('review.unopposed')}</span>}
-        />
-      )}
       <div class="desk-review">
         <TermsForm
           id="review"
           state={state}
           item={item}
           terms={review.terms}
-          asked={isAsked(state, terms) ? { question, sentence: termsSentence(state, terms) } : undefined}
+          majorityQuestion={isAsked(state, terms) ? question : undefined}
+          summary={isAsked(state, terms) || hasNames ? termsSentence(state, terms) : undefined}
           proposed={proposed}
           isEach={(isUnopposed && asksEach) || together !== undefined}
           together={together}
@@ -135,7 +130,15 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           onChange={(changed, isMethodChosen) =>
             onChange({ review: { ...review, terms: changed, ...(isMethodChosen && { asksEach: false }) } })
           }
-        />
+        >
+          {isUnopposed && (
+            <Tick
+              value={asksEach}
+              onChange={(asksEach) => onChange({ review: { ...review, asksEach } })}
+              label={t('review.unopposed')}
+            />
+          )}
+        </TermsForm>
         <section aria-labelledby="review-paper">
           {terms.manner && <Bloc terms={terms} />}
           {terms.manner && terms.kind !== 'plain' ? (

@@ -25,9 +25,15 @@ export function usePastVotes(state: State): State {
     [agenda],
   )
   const { data: nextTerms, isOutdated } = useFetchedVersion('next-terms.json', version && version + items)
+  const demanded = state.declarations.flatMap(({ poll, demandedBy }) => (demandedBy.length > 0 ? poll : []))
+  const unseen = demanded.filter((poll) => state.results.every(({ id }) => id !== poll))
+  const declaredVotes = useFetched('declared-votes.json', unseen.join() || null)
   const isJustEnded = useIsJustEnded(state)
   return useMemo(
-    () => (result ? { ...state, voidVotes, nextTerms, areTermsOutdated: isOutdated, isJustEnded } : state),
-    [state, voidVotes, nextTerms, isOutdated, isJustEnded],
+    () =>
+      result
+        ? { ...state, voidVotes, declaredVotes, nextTerms, areTermsOutdated: isOutdated, isJustEnded }
+        : state,
+    [state, voidVotes, declaredVotes, nextTerms, isOutdated, isJustEnded],
   )
 }

@@ -17,7 +17,7 @@ import { DemandLinks } from './demand.tsx'
 import { Closing } from './afterwards.tsx'
 import { CallLink } from './details.tsx'
 import { HandButton, hasFloor, requestsIn, Speaking } from './floor.tsx'
-import { ItemLine, nameOf, SubItemList, takesAmendments } from '../../proceedings/items.tsx'
+import { ItemLine, nameOf, SubItemList, takesAmendments, takesOwnNames } from '../../proceedings/items.tsx'
 import { QuorumBadge } from '../../proceedings/quorum.tsx'
 import { useGive } from '../../live/send.ts'
 import type { Open } from './sheets.ts'
@@ -153,7 +153,8 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
   const { agenda, assembly } = state
   const motion = agenda.find(({ id }) => id === amendedMotion(item)) ?? item
   const passages = usePassages(agenda)
-  const isNominating = item !== undefined && takesNames(item, state)
+  const hasNames = item !== undefined && takesOwnNames(agenda, item)
+  const isNominating = hasNames && takesNames(item, state)
   const [above] = ancestorsOf(agenda, item)
   const next = agenda.find((one) => one.state === 'planned' && !one.proposed)
   const of = agenda.filter(({ parent, label }) => parent === null && label !== '').length
@@ -181,7 +182,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       {item?.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {item?.outcome && <ItemLine agenda={agenda} item={item} />}
       <DemandLinks state={state} />
-      {item?.kind === 'election' && (
+      {hasNames && (
         <>
           <h3>{item.seats === undefined ? t('names.title') : t('names.seats', { n: item.seats })}</h3>
           <Candidates item={item} state={state} />

@@ -17,6 +17,7 @@ export { Candidates } from '../../forms/prepare/candidates.tsx'
 export { usePrepare } from '../../forms/prepare/checklist.tsx'
 export { GuideLinks } from '../../forms/prepare/guides.tsx'
 export { ItemForm } from '../../forms/prepare/item-form.tsx'
+export { OfficesForm } from '../../forms/prepare/offices-form.tsx'
 export { SubItemForm } from '../../forms/prepare/sub-item-form.tsx'
 export { PlainHttp } from '../../forms/prepare/plain-http.tsx'
 

@@ -16,6 +16,7 @@ import { t } from './texts.ts'
 import { ItemsLeftOpen, UndecidedWholes } from '../desk/end-step.tsx'
 import { ProposalsLeft } from '../desk/proposals.tsx'
 import { AskHowInvited } from '../desk/uninvited.tsx'
+import { UnaskedWinners } from '../desk/offices.tsx'
 
 /** `onState` is null if an invitation is on record. */
 type FinishProps = {
@@ -57,6 +58,7 @@ export function AskToFinish({ state, typed, left, onClose, onState }: FinishProp
       <p>{t('finish.about')}</p>
       {onState && <AskHowInvited state={state} onState={onState} />}
       <ItemsLeftOpen open={left} />
+      <UnaskedWinners state={state} items={agenda} />
       <ProposalsLeft agenda={agenda} />
       <UnsavedWarning state={state} />
       {changed && <Warning>{ofDesk('follow.unsaved', { items: nameOf(changed) })}</Warning>}

@@ -1,7 +1,8 @@
 // When desk and table ask which majority a motion needs, and what they send. No words of the motion take part.
 
 import { majoritiesForMotions, resolvesWords } from '../../../../meeting/voting/motion-majorities.ts'
-import type { Item } from '../../live/assembly/items.ts'
+import { ancestorsOf } from '../../../../meeting/voting/ancestors.ts'
+import { isHeading, type Item } from '../../live/assembly/items.ts'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
@@ -45,11 +46,29 @@ function itemDecided({ agenda }: Setting, { purpose, item, items }: Draft): Item
 export const isAsked = (state: Setting, terms: Draft): boolean =>
   resolvesWords(terms) && itemDecided(state, terms)?.kind !== 'amendment'
 
-/** The special majority that was chosen beforehand for what a question decides. */
-export function preparedMajority(state: Setting, terms: Draft): MajorityAnswer | null {
-  const [item, rules] = [itemDecided(state, terms), state.assembly?.rules]
+function specialMajorityOf(state: Setting, item: Item | undefined): MajorityAnswer | null {
+  const rules = state.assembly?.rules
   const majority = item && termsOf(item, state).majority
   return majority && rules && !optionFor(rules, ['ordinary'], majority) ? majority : null
+}
+
+/** The special majority that was chosen beforehand for what a question decides. */
+export const preparedMajority = (state: Setting, terms: Draft): MajorityAnswer | null =>
+  specialMajorityOf(state, itemDecided(state, terms))
+
+/**
+ * An item's terms with the answer that somebody has given beforehand, by storing a special majority on the item or its
+ * heading. What it has from another motion is still asked about: a further decision seldom needs what that one needs.
+ */
+export function withStoredAnswer(state: Setting, item: Item, terms: Draft): Draft {
+  const rules = state.assembly?.rules
+  const isOfMotion = terms.kind !== 'election' && item.kind !== 'amendment'
+  const stored = isOfMotion && specialMajorityOf(state, item)
+  if (!rules || !stored || !optionFor(rules, [stored], terms.majority)) return terms
+  const isOfOtherMotion = ancestorsOf(state.agenda, item).some(
+    (above) => !isHeading(above) && optionFor(rules, [stored], specialMajorityOf(state, above)),
+  )
+  return isOfOtherMotion ? terms : { ...terms, isMajorityChosen: true }
 }
 
 /** Empty if the question is not asked about, or only one answer is possible. */

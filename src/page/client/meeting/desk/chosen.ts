@@ -17,6 +17,7 @@ import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State, UnstartedChoices } from '../../live/state.ts'
 import type { Review } from './phase.ts'
+import { withStoredAnswer } from '../../forms/terms/asked-majority.ts'
 
 function withChosen(state: State, given: Draft, chosen: Chosen): Draft {
   const { secrecy, barred, class: voters, seats, method, majority, question = given.question } = chosen
@@ -67,7 +68,7 @@ function withChoicesAbove(state: State, item: Item, terms: Draft): Draft {
 /** The terms for an item's next vote, wherever it is put. */
 export function nextTerms(state: State, item: Item, prepared: Draft = termsOf(item, state)): Draft {
   const offered = withChoicesAbove(state, item, givenByServer(state, item, prepared))
-  return withChosen(state, offered, unstartedOn(state, item))
+  return withStoredAnswer(state, item, withChosen(state, offered, unstartedOn(state, item)))
 }
 
 /** The items that a question puts themselves. A later round, such as a run-off, and a side question put none. */

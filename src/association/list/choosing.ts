@@ -1,5 +1,5 @@
 // How each choice of a person changes the way in which a list is read.
-import type { ColumnReading } from './columns.ts'
+import { askedTogether, type ColumnReading } from './columns.ts'
 import {
   type ColumnChoice,
   kindOf,
@@ -48,6 +48,14 @@ export function chooseValue(setup: ListSetup, { at, values }: ColumnReading, val
 
 export const confirmColumns = (setup: ListSetup, columns: readonly ColumnReading[]): ListSetup =>
   columns.reduce((before, { at }) => changeColumn(before, at, { isConfirmed: true }), setup)
+
+/** Several columns share the question whether one of them decides who votes. Putting one to that use answers it for all. */
+export function withSharedAnswer(setup: ListSetup, columns: readonly ColumnReading[]): ListSetup {
+  const asked = askedTogether(columns)
+  const roleOf = ({ at }: ColumnReading): Role | null => setup.layout.columns[at] ?? null
+  const isAnswered = asked.map(roleOf).some((role) => role !== 'groups' && kindOf(role).hasMeanings)
+  return isAnswered ? confirmColumns(setup, asked.filter((column) => roleOf(column) === null)) : setup
+}
 
 /** Uses these unused columns as statuses, and keeps them in doubt. */
 export const proposeStatuses = (setup: ListSetup, columns: readonly ColumnReading[]): ListSetup =>

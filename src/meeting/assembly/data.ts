@@ -22,7 +22,7 @@ import type { AgendaData } from '../parts/agenda/data.ts'
 import type { Details } from '../parts/details/data.ts'
 import type { SilenceData, SittingData } from '../parts/sittings/data.ts'
 import type { TimedNote } from '../parts/timed-notes/data.ts'
-import type { DeclarationsData } from '../parts/declared/data.ts'
+import type { DeclarationsData, SideVotesData } from '../parts/declared/data.ts'
 import type { FloorData } from '../parts/floor/data.ts'
 import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
@@ -354,6 +354,7 @@ export type PartEvents = {
   visitors: VisitorsData
   booth: BoothData
   declarations: DeclarationsData
+  sidevotes: SideVotesData
   papercount: PaperCountData
   agenda: AgendaData
   minuted: readonly TimedNote[]

@@ -16,9 +16,12 @@ export type Chosen = Partial<{
   method: Omit<Election, 'seats'>
   majority: { majority: Terms['majority']; isMajorityChosen?: true }
   question: string
+  minutes: number
 }>
 
 export type TermName = keyof Chosen
+
+export const termNames = ['secrecy', 'barred', 'class', 'seats', 'method', 'majority', 'question', 'minutes'] as const satisfies TermName[]
 
 /** The terms that take the place of the prepared ones, by item. */
 export type NextTerms = Readonly<Record<number, Chosen>>
@@ -36,6 +39,7 @@ export function chosenIn(terms: Partial<Omit<Terms, 'kind'>> & { isMajorityChose
     class: terms.class ?? null,
     majority: { majority, ...(isMajorityChosen && { isMajorityChosen }) },
     question,
+    ...(terms.minutes !== undefined && { minutes: terms.minutes }),
   }
   if (!election) return chosen
   const { seats, ...method } = election

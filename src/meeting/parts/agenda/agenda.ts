@@ -68,6 +68,7 @@ import { descendantsOf } from './tree.ts'
 import { lackOf } from '../../voting/verdict.ts'
 import { withoutDirectionsIn } from '../../../hub/text.ts'
 import { closeDemands } from '../declared/closing.ts'
+import { editOf } from './terms-acts.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -105,7 +106,7 @@ export function withOffices(
 
 function patchItem(
   { assembly, state, poll }: InAssembly,
-  { item: id, base, keepsRivals, ...patch }: v.InferOutput<typeof ItemFields>,
+  { item: id, base, keepsRivals, edited = [], ...patch }: v.InferOutput<typeof ItemFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
@@ -132,7 +133,8 @@ function patchItem(
       lines.push(systemLine('itemLeft', { item: item.label, state: item.state }))
   }
   const isEdited = item && item.text !== known?.text && asked === null
-  return become(before, isEdited ? withOvertakenRestored(after, item) : after, lines)
+  const change = become(before, isEdited ? withOvertakenRestored(after, item) : after, lines)
+  return withActs(change, editOf(assembly, id, edited))
 }
 
 function importItems(

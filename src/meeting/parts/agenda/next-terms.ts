@@ -50,6 +50,8 @@ function chosenFor({ acts }: History, item: Item, vote: PastVote): Chosen {
   const kind = terms.election || vote.bloc ? 'election' : vote.kind
   const fits = kind === (item.kind === 'election' ? item.kind : (item.draft?.['kind'] ?? 'motion'))
   const wasChosen: Partial<Record<TermName, boolean>> = {
+    // Only a vote on devices has a time that somebody chooses.
+    minutes: !vote.manner && vote.minutes !== undefined,
     secrecy: vote.manner !== 'assent' && vote.manner !== 'declared',
     majority: kind === 'motion' ? vote.isMajorityChosen !== false : !vote.bloc || fitted !== undefined,
     // A correction is a part of the question.

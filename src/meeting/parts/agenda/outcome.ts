@@ -30,7 +30,7 @@ export const isCarried = ({ decidedBy: poll, outcome }: Item): boolean =>
   poll !== undefined && (outcome?.verdict === 'carried' || outcome?.verdict === 'chosen')
 
 /** A vote on several items, as if it had been on this one alone. */
-function asOwnCount({ id }: Item, count: Count): Count {
+function asOwnCount({ id }: Pick<Item, 'id'>, count: Count): Count {
   const carried = count.items?.includes(id) ? carriesPlace(count, count.items.indexOf(id)) : null
   return carried === null ? count : { ...count, kind: 'motion', carried, winner: null }
 }
@@ -47,7 +47,7 @@ const stillCounts = (count: Count, later: readonly Count[]): boolean =>
   later.length === 0 ||
   electedBy(count).some((name) => later.every(({ bloc, answers }) => !(bloc ?? answers).includes(name)))
 
-function outcomeOfAll(item: Item, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
+function outcomeOfAll(item: Pick<Item, 'id'>, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
   const outcome = deciding
     .map((count) => asOwnCount(item, count))
     .reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })
@@ -122,4 +122,17 @@ export function lessDeclined(outcome: ItemOutcome, candidates: readonly Candidat
   const declined = candidates.flatMap(({ name, accepts }) => (accepts === false ? [name] : []))
   const names = outcome.names.filter((name) => !declined.includes(name))
   return { ...outcome, verdict: names.length > 0 ? 'elected' : 'undecided', names }
+}
+
+/** What a question that decides no item has come to. */
+export function outcomeOfSideVote(count: Count): ItemOutcome {
+  const { item, kind, text, wordings, winner, declared } = count
+  const outcome = outcomeOfAll({ id: item }, [count], 'voted')
+  const words = kind === 'motion' ? text : wordings?.[winner ?? -1]
+  return {
+    ...outcome,
+    ...(count.lacks === 'turnout' && { verdict: 'undecided' }),
+    ...(words && { words }),
+    ...(outcome.verdict === 'disposed' && declared?.words && { how: declared.words }),
+  }
 }

@@ -9,6 +9,7 @@ import { maxReason, recommendations } from './data.ts'
 import { fieldsWith } from './item-fields.ts'
 import { relations } from './standing/data.ts'
 import { maxLevels } from './tree.ts'
+import { termNames } from '../../voting/chosen-terms.ts'
 
 const maxTitle = 200
 const maxNotes = 20_000
@@ -83,6 +84,7 @@ export const ItemFields = v.object({
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
   keepsRivals: v.exactOptional(v.boolean(invalid('keepsRivals'))),
   closed: v.exactOptional(v.boolean(invalid('closed'))),
+  edited: v.exactOptional(v.pipe(v.array(v.picklist(termNames, invalid('edited')), invalid('edited')), v.maxLength(termNames.length, invalid('edited')))),
   base: baseField(invalid('base')),
   before: v.exactOptional(v.nullable(id('before'))),
 })

@@ -11,6 +11,7 @@ import { termsFor, withoutGuesses } from '../../voting/item-terms.ts'
 import { proposedMajority, proposedMethod } from '../../voting/usual-ballot.ts'
 import { itemOf } from './items.ts'
 import type { ActOnItem, Agenda, Item, NumberedAct } from './types.ts'
+import { maxMinutes } from '../../voting/poll-fields.ts'
 
 export type TermsAct = NumberedAct &
   (
@@ -25,7 +26,7 @@ export type Prepared = Readonly<{ agenda: Agenda; rules: Rules; board?: readonly
 export function preparedTerms({ agenda, rules, board }: Prepared, item: Item): Chosen {
   const draft: Partial<Terms> = { ...item.draft, ...termsFor(agenda, item, withoutGuesses({ board })) }
   // A draft is stored unchecked.
-  const terms = { ...draft, barred: Array.isArray(draft.barred) ? draft.barred : [] }
+  const terms = { minutes: maxMinutes, ...draft, barred: Array.isArray(draft.barred) ? draft.barred : [] }
   if (item.kind !== 'election') return chosenIn({ mode: 'named', ...terms })
   const election = { method: proposedMethod(rules), seats: seatsIn(item.title) }
   return chosenIn({ election, majority: proposedMajority(rules), ...terms })
@@ -41,14 +42,17 @@ function editedTerms(before: Prepared, after: Prepared, item: Item): TermName[] 
   )
 }
 
+/** Notes that these terms of an item are as its draft has them again, whatever was chosen for its votes. */
+export function editOf({ questions }: Assembly, item: number, terms: TermName[]): ActOnItem[] {
+  const act: TermsAct = { type: 'termsEdited', number: questions.size, terms }
+  return terms.length > 0 ? [{ item, member: null, act }] : []
+}
+
 /** The terms that a change of the agenda edits, also where they are inherited. */
-export function editsOfTerms({ rules, parts, questions }: Assembly, agenda: Agenda): ActOnItem[] {
+export function editsOfTerms(assembly: Assembly, agenda: Agenda): ActOnItem[] {
+  const { rules, parts } = assembly
   const before = { agenda: parts.agenda, rules, board: parts.details.board }
-  return agenda.flatMap((item) => {
-    const terms = editedTerms(before, { ...before, agenda }, item)
-    const act: TermsAct = { type: 'termsEdited', number: questions.size, terms }
-    return terms.length > 0 ? { item: item.id, member: null, act } : []
-  })
+  return agenda.flatMap((item) => editOf(assembly, item.id, editedTerms(before, { ...before, agenda }, item)))
 }
 
 function actOfPutting(

@@ -8,6 +8,14 @@ import { demandCount, DemandFields, openDeclarations } from './demand.ts'
 import { applyAccepted, replaceDeclaration } from './effects.ts'
 import { subjectIn } from './subjects.ts'
 import type { DeclaredTypes, EndedQuestion } from './types.ts'
+import { isSideVote, sideVotesEvent } from './side-votes.ts'
+
+function countedIn(result: InAssembly['result']): EndedQuestion['counted'] {
+  const { census, outcome } = result ?? {}
+  if (!census || !outcome) return null
+  const { carried, winner, election } = outcome
+  return { carried, winner, elected: election?.elected ?? null, lacks: lackOf(census, outcome).lacks ?? null }
+}
 
 function lastEnded({ result }: InAssembly): EndedQuestion[] {
   if (!result?.kind) return []
@@ -16,7 +24,7 @@ function lastEnded({ result }: InAssembly): EndedQuestion[] {
   const openTo = declared
     ? { barred: barred.toSorted((a, b) => a - b), only: census?.class?.members ?? null }
     : null
-  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, isMistyped: false, openTo, demands: [] }]
+  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, counted: countedIn(result), isMistyped: false, openTo, demands: [] }]
 }
 
 function afterFact(question: EndedQuestion, fact: DeclaredTypes['fact']): EndedQuestion {
@@ -31,6 +39,13 @@ function changesOpenOnes({ assembly, result }: InAssembly, fact: Fact): boolean 
   if (fact.type === 'pollEnded') return result?.declared !== undefined
   const isAnnulment = fact.type === 'assembly' && fact.fact.type === 'annulled'
   return isAnnulment && assembly.parts.declared.some(({ openTo }) => openTo)
+}
+
+function changesSideVotes({ assembly, result }: InAssembly, fact: Fact): boolean {
+  const ofAssembly = fact.type === 'assembly' ? fact.fact : undefined
+  const isEnd = fact.type === 'pollEnded' || ofAssembly?.type === 'tieBroken'
+  const changed = ofAssembly?.type === 'annulled' ? ofAssembly.poll : isEnd && result?.id
+  return changed !== false && assembly.parts.declared.some((one) => one.poll === changed && isSideVote(one))
 }
 
 const eventOf = (open: readonly EndedQuestion[]): PartEvent => ({
@@ -53,6 +68,10 @@ export const declared: Part<'declared'> = {
     if (fact.type === 'pollEnded') parts.declared = [...parts.declared, ...lastEnded(meeting)]
     if (fact.type === 'part' && fact.part === 'declared')
       parts.declared = parts.declared.map((question) => afterFact(question, fact.fact))
+    if (fact.type === 'assembly' && fact.fact.type === 'tieBroken')
+      parts.declared = parts.declared.map((one) =>
+        one.poll === meeting.result?.id ? { ...one, counted: countedIn(meeting.result) } : one,
+      )
     if (fact.type === 'assembly' && fact.fact.type === 'annulled' && fact.fact.annulled.isMistyped) {
       const { poll } = fact.fact
       parts.declared = parts.declared.map((one) => (one.poll === poll ? { ...one, isMistyped: true } : one))
@@ -64,12 +83,16 @@ export const declared: Part<'declared'> = {
     return change && { at: -Infinity, change: () => change }
   },
   tell: (meeting, fact) =>
-    changesOpenOnes(meeting, fact)
-      ? [{ to: 'everyone', event: eventOf(openDeclarations(meeting.assembly)) }]
-      : [],
+    [
+      ...(changesOpenOnes(meeting, fact) ? [eventOf(openDeclarations(meeting.assembly))] : []),
+      ...(changesSideVotes(meeting, fact) ? [sideVotesEvent(meeting.assembly)] : []),
+    ].map((event) => ({ to: 'everyone', event })),
   greet({ assembly }) {
     const open = openDeclarations(assembly)
-    const events = open.length > 0 ? [eventOf(open)] : []
+    const events = [
+      ...(open.length > 0 ? [eventOf(open)] : []),
+      ...(assembly.parts.declared.some(isSideVote) ? [sideVotesEvent(assembly)] : []),
+    ]
     return () => events
   },
 }

@@ -6,6 +6,8 @@ export const declaredStore: PartStore<'declared'> = {
     select json_agg(json_build_object('item', q.item_id, 'items', q.items, 'question', q.question, 'answers', q.answers, 'kind', q.kind,
       'repeats', q.repeats, 'text', q.text, 'wordings', q.wordings, 'bloc', q.bloc, 'manner', q.manner, 'declared', q.declared,
       'poll', q.id, 'purpose', q.purpose, 'hasQuorum', ${storedLack(sql)} is null,
+      'counted', case when q.outcome is not null then json_build_object('carried', q.outcome -> 'carried',
+        'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}', 'lacks', ${storedLack(sql)}) end,
       'isMistyped', q.annulled ->> 'isMistyped' is not null,
       'openTo', case when q.declared is not null and q.demands_closed_at is null then json_build_object(
         'barred', array(select e.member_id from plenum.elector e where e.poll_id = q.id and e.barred order by 1),

@@ -1,5 +1,6 @@
 import type { Declaration, Purpose } from '../../voting/data.ts'
 import type { MemberId } from '../../model/member.ts'
+import type { Count } from '../agenda/types.ts'
 
 /** What a question is about. */
 export type QuestionSubject = {
@@ -28,6 +29,8 @@ type DemandRight = { barred: MemberId[]; only: MemberId[] | null }
 export type EndedQuestion = QuestionSubject & {
   poll: number
   hasQuorum: boolean
+  /** Null if it has no result. */
+  counted: (Pick<Count, 'carried' | 'winner' | 'elected'> & { lacks: Required<Count>['lacks'] | null }) | null
   /** It was annulled as a slip in typing up, so the meeting never held it. */
   isMistyped: boolean
   /** Null unless it was declared, and a count can still be demanded. */

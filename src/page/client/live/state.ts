@@ -171,6 +171,7 @@ export type State = Reading &
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     declarations: PartEvents['declarations']
+    sidevotes?: PartEvents['sidevotes']
     limits: Limits
     rememberedMs: number
     /** An upper bound on how far the page's monotonic clock is ahead of the server's clock. */
@@ -352,6 +353,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'sitting':
     case 'silence':
     case 'declarations':
+    case 'sidevotes':
     case 'hall':
     case 'checkin':
     case 'papercount':

@@ -9,6 +9,7 @@ import { putAs } from '../ballot/words.ts'
 import { hasLostToRival, isLeftUndecided, type Item } from '../live/assembly/items.ts'
 import type { State } from '../live/state.ts'
 import { t } from './texts.ts'
+import type { SideVotesData } from '../../../meeting/parts/declared/data.ts'
 
 export type ShownOutcome = Readonly<{
   /** Such as "Resolved". */
@@ -53,13 +54,20 @@ export const isReworded = (item: Item, { words }: ShownOutcome): boolean =>
 /** `name` has the item's number and its headings. */
 export type ShownDecision = ShownOutcome & Readonly<{ item: Item; name: string }>
 
+/** A question that decides no item is shown like an item without a number. No item has a negative id. */
+const asItem = ({ poll, question, outcome }: SideVotesData[number]): Item => ({
+  id: -poll, label: '', kind: 'other', parent: null, title: question, text: '', mover: '', proposed: false,
+  state: 'done', voted: true, amended: false, candidates: [], outcome,
+})
+
 /** The decisions of the closing screen. Amendments and clauses are only steps towards one, and a resolved rival ends the others. */
-export function decisionsShown({ agenda }: Pick<State, 'agenda'>): ShownDecision[] {
+export function decisionsShown(state: Pick<State, 'agenda' | 'sidevotes'>): ShownDecision[] {
+  const agenda = [...state.agenda, ...(state.sidevotes ?? []).map(asItem)]
   return agenda.flatMap((item) => {
     const { kind, label, voted, outcome } = item
     if (kind === 'amendment' || (outcome && voted ? outcome.whole : wholeOf(agenda, item))) return []
     if (outcome?.verdict !== 'rejected' && hasLostToRival(agenda, item)) return []
-    const name = `${label} ${withHeadings(topicsOf(agenda, item), titleOf(item))}`
+    const name = `${label} ${withHeadings(topicsOf(agenda, item), titleOf(item))}`.trim()
     const isPutOff = item.state === 'postponed' && label !== ''
     if (isPutOff || isLeftUndecided(agenda, item))
       return {

@@ -52,7 +52,7 @@ export const AsMoved = ({ item }: { item: Item }): JSX.Element | null =>
     </p>
   )
 
-type ListProps = { state: Pick<State, 'agenda'>; look?: string }
+type ListProps = { state: Pick<State, 'agenda' | 'sidevotes'>; look?: string }
 
 export const DecisionList = ({ state, look = 'entries' }: ListProps): JSX.Element => (
   <ol class={look}>

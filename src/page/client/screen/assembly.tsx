@@ -37,7 +37,8 @@ import { lacksTurnout } from '../../../meeting/voting/verdict.ts'
 import { QuorumNote } from '../ballot/decided.tsx'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
-export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
+export function Overview({ state }: { state: State }): JSX.Element {
+  const { agenda, meeting } = state
   const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
   const items = agenda.filter(({ proposed, state }) => !proposed && state !== 'withdrawn')
   return (
@@ -46,7 +47,7 @@ export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.
         {t(`standing.${meeting?.state ?? 'pending'}`)}
       </p>
       <Asked question={ofMembers(isOver ? 'end.decisions' : 'tab.agenda')} />
-      {isOver ? <DecisionList state={{ agenda }} /> : <ItemList items={items} />}
+      {isOver ? <DecisionList state={state} /> : <ItemList items={items} />}
       {!isOver && <p class="ending">{t('takePart')}</p>}
     </section>
   )

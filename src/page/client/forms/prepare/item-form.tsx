@@ -37,6 +37,7 @@ import { RecommendationFields } from './recommendation.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
 import { officesUnder } from './offices.ts'
 import { OfficesForm } from './offices-form.tsx'
+import { editedAgainstKept, withKeptTerms } from '../terms/next-terms.ts'
 
 type ItemProps = PanelProps & { item: Item }
 type ItemFields = Changed & { candidacies: readonly Candidacy[]; isRewritten: boolean }
@@ -195,7 +196,8 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const draft = draftFor(state.agenda, { ...item, draft: own }, termsSettingOf(state))
   const recast = (more: Changed): void => change({ ...more, ...recastFields(state.agenda, item, more) })
   const clauses = state.meeting?.state === 'pending' ? clausesOf(state.agenda, known) : []
-  const terms = typed && changed.draft ? typed : termsOf({ ...item, draft }, state)
+  const prepared = termsOf({ ...item, draft }, state)
+  const terms = changed.draft ? (typed ?? prepared) : withKeptTerms(state, known, prepared)
   const isElection = kind === 'election' && item.state !== 'done'
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
@@ -204,7 +206,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     if (!merged) return
     send(
       ...(kind === 'motion' ? keepingRelations(state, known) : []),
-      { type: 'item', item: id, ...merged },
+      { type: 'item', item: id, ...merged, ...(changed.draft && editedAgainstKept(state, known, terms)) },
       ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
     )
   }

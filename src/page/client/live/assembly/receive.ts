@@ -36,13 +36,11 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'minuted':
       return { ...state, timedNotes: frame.data }
     case 'sitting':
-      return { ...state, sitting: frame.data }
     case 'silence':
-      return { ...state, silence: frame.data }
     case 'declarations':
-      return { ...state, declarations: frame.data }
+    case 'sidevotes':
     case 'lobby':
-      return { ...state, lobby: frame.data }
+      return { ...state, [frame.type]: frame.data }
     case 'details':
       return state.joining
         ? { ...state, joining: { ...state.joining, details: frame.data } }

@@ -22,6 +22,14 @@ export const watchesSleepers = ({ poll, result }: State, phase: Phase): boolean 
   isCalling(phase) || (!poll && result?.mode === 'secret')
 
 function UnsureQuorum({ state, unsure }: { state: State; unsure: Absent }): JSX.Element {
+  const { client } = useTools()
+  // The refusal names these people, so it is untrue once one of them is back or has gone.
+  useEffect(
+    () => () => {
+      for (const { key, code } of client.state.refusals) if (code === 'quorumUnsure') client.dismissRefusal(key)
+    },
+    [unsure.count],
+  )
   return (
     <div class="desk-warning" dir="auto">
       <p>{t('asleep.unsure')}</p>

@@ -9,40 +9,15 @@ import {
   passedDown,
   type TermName,
 } from '../../../../meeting/voting/chosen-terms.ts'
-import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { isProposal } from '../../../../meeting/voting/words.ts'
 import { isAlike } from '../../forms/rules/rules.ts'
-import { termsOf, termsToPut, withSeats } from '../../forms/terms/terms.ts'
+import { termsOf } from '../../forms/terms/terms.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Draft } from '../../live/protocol.ts'
 import type { State, UnstartedChoices } from '../../live/state.ts'
 import type { Review } from './phase.ts'
 import { withStoredAnswer } from '../../forms/terms/asked-majority.ts'
-
-function withChosen(state: State, given: Draft, chosen: Chosen): Draft {
-  const { secrecy, barred, class: voters, seats, method, majority, question = given.question } = chosen
-  const terms: Draft = { ...given, question, ...majority }
-  if (secrecy) {
-    delete terms.mode
-    delete terms.manner
-    delete terms.seal
-    delete terms.signers
-    Object.assign(terms, secrecy)
-  }
-  if (barred && !isAlike(barred, chosenIn(given).barred)) {
-    delete terms.barredGroup
-    terms.barred = barred
-  }
-  if (voters) terms.class = voters
-  if (voters === null) delete terms.class
-  if (!terms.election || !(method ?? seats)) return terms
-  const election = { ...(method ?? terms.election), seats: seats ?? terms.election.seats }
-  if (isRanked(election.method)) terms.majority = null
-  return withSeats({ ...terms, election }, election.seats, state.assembly?.rules)
-}
-
-const givenByServer = (state: State, item: Item, prepared = termsToPut(item, state)): Draft =>
-  withChosen(state, prepared, state.nextTerms?.[item.id] ?? {})
+import { givenByServer, withChosen } from '../../forms/terms/next-terms.ts'
 
 const wordsOf = ({ title, text }: Item): string => JSON.stringify([title, text])
 

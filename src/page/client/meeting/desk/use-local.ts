@@ -28,7 +28,8 @@ export function useLocal(state: State, first: Local): KeptLocal {
   useLayoutEffect(() => {
     if (kept.at !== local.at && kept.at === lastAt.current) {
       rescue(overtaken)
-      markRescued()
+      // The meeting can return to that moment, but the desk has left the place where it was then.
+      keep({ ...kept, picked: null, isEnding: false, ...(overtaken.length > 0 && { isRescued: true }) })
     }
     lastAt.current = local.at
   }, [local.at])

@@ -19,6 +19,7 @@ import { Remarks } from './remarks.tsx'
 import { faultCode, previewSteps, useReading } from './reading.ts'
 import { explainList, t } from './texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { withSharedAnswer } from '../../../../association/list/choosing.ts'
 
 type Props = {
   sheets: readonly Sheet[]
@@ -201,7 +202,7 @@ function SheetImport({
         today={today}
         groups={groups}
         setup={setup}
-        onChange={setSetup}
+        onChange={(changed) => setSetup(withSharedAnswer(changed, columns))}
       />
       {setup.layout.header !== null && <p class="hint">{t('columnsHint')}</p>}
       {!sheet.accountList && (

@@ -54,7 +54,12 @@ export function withSharedAnswer(setup: ListSetup, columns: readonly ColumnReadi
   const asked = askedTogether(columns)
   const roleOf = ({ at }: ColumnReading): Role | null => setup.layout.columns[at] ?? null
   const isAnswered = asked.map(roleOf).some((role) => role !== 'groups' && kindOf(role).hasMeanings)
-  return isAnswered ? confirmColumns(setup, asked.filter((column) => roleOf(column) === null)) : setup
+  return isAnswered
+    ? confirmColumns(
+        setup,
+        asked.filter((column) => roleOf(column) === null),
+      )
+    : setup
 }
 
 /** Uses these unused columns as statuses, and keeps them in doubt. */

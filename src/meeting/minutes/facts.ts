@@ -126,6 +126,19 @@ export type ItemMark =
   | { how: 'unnumbered' }
   | { how: 'reworded'; title: string; text: string }
 
+/** The item that was under way when something was done, and the poll that had been put last. */
+export type DuringItem = { item: number; afterPoll?: number }
+
+/** `to` is null if it lasted to the end. */
+export type TermOfOffice = Pick<Officer, 'name' | 'role'> & {
+  from: Moment
+  to: Moment | null
+  /** Absent if it began under no item. */
+  during?: DuringItem
+  /** Set if it was taken back before anything happened under it. Only the full version tells of it. */
+  isUnused?: true
+}
+
 /** `afterItem` and `afterPoll` had ended last when it was made. */
 export type MinutedNote = Omit<TimedNote, 'item'> & {
   item?: number
@@ -360,6 +373,9 @@ export type MinutesFacts = {
   body?: string
   /** Absent unless the chair has stated that the meeting was duly convened. */
   convened?: Convened
+  /** Where the meeting stood at that statement, and at its end. Each is absent if no item was under way. */
+  convenedDuring?: DuringItem
+  finishedDuring?: DuringItem
   /** What organisers did to links, chairs and those invited; absent if nothing. Null is many members, and the command line. */
   links?: { at: Moment; action: string; member: string | null; members?: number; organiser: string | null }[]
   /** The member numbers of those who share their name with another on the roll; absent if the minutes name none. */
@@ -410,8 +426,7 @@ export type MinutesFacts = {
   firstCallDate?: string
   /** The officers at the end of the meeting. */
   officers: Pick<Officer, 'name' | 'role'>[]
-  /** Each term of office. `to` is null if it lasted to the end. */
-  offices?: (Pick<Officer, 'name' | 'role'> & { from: Moment; to: Moment | null })[]
+  offices?: TermOfOffice[]
   rules: Rules
   /** The roll at the opening. */
   roll?: RollMark

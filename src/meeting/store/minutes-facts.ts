@@ -39,6 +39,8 @@ import { withItemActs } from './item-acts.ts'
 import { findMendedEntries } from '../minutes/mended-entries.ts'
 import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
 import { itemJson } from '../parts/agenda/item-sql.ts'
+import { placeFormalActs } from '../minutes/formal-acts.ts'
+import { readCourse } from './course.ts'
 
 /** A motion has `moved` instead of `original`. An edited amendment always has `numbers`, by which it is told from one in older minutes. */
 const sealedValues: Partial<Record<StoredField, string>> = {
@@ -54,7 +56,7 @@ const sealedValue = (column: string, field: StoredField): string =>
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders' | 'visitors'>
 type PeopleRow = Pick<
   MinutesFacts,
-  'entitled' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
+  'entitled' | 'officers' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
 >
 
 /**
@@ -71,7 +73,7 @@ const nameOf = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => 
   coalesce((select names from known) ->> (${member})::text,
     (select p.fullname from membership_member p where p.user_id = ${member}), '')`
 
-/** Reads the attendance, the offices, the agenda and the mandates. Returns null if the meeting has no rules. */
+/** Reads the attendance, the officers, the agenda and the mandates. Returns null if the meeting has no rules. */
 async function readPeople(
   sql: ISql,
   meeting: number,
@@ -79,14 +81,10 @@ async function readPeople(
   finished: string | null,
 ): Promise<PeopleRow | null> {
   const end = sql`coalesce(${finished}::text::timestamptz + interval '1 second', 'infinity')`
-  const heldSince = sql`coalesce(f.to_at, 'infinity') >= ${opened}::text::timestamptz`
   const [row] = await sql<PeopleRow[]>`
     ${withNames(sql, meeting)}
     select
       (select count(*)::int from plenum.roll r where r.meeting_id = y.meeting_id and not r.struck) entitled,
-      coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role, 'from', ${moment(sql, 'f.from_at')},
-          'to', ${moment(sql, 'f.to_at')}) order by f.from_at, f.member_id)
-        from plenum.office f where f.meeting_id = y.meeting_id and ${heldSince}), '[]') offices,
       coalesce((select json_agg(json_build_object('name', f.name, 'role', f.role) order by f.role, f.from_at, f.member_id)
         from plenum.office f where f.meeting_id = y.meeting_id and f.to_at is null), '[]') officers,
       coalesce((select json_agg(${itemJson(sql, fieldsWith('sealed'), sealedValue)} || jsonb_build_object(
@@ -492,6 +490,9 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   if (usesShares(rules)) people.attendance = basis.weighed(people.attendance)
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
+  const details = await read(() => readDetails(sql, id))
+  const course = await read(() => readCourse(sql, id, opened))
+  const formalActs = placeFormalActs(course, { ...details, items: people.items, finished })
   const facts: MinutesFacts = {
     // Older verifiers would count those who had gone, and call the result wrong.
     format: polls.some(({ decision }) => decision?.outcome?.attendance)
@@ -501,7 +502,8 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     edition: currentEdition,
     ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
-    ...(await read(() => readDetails(sql, id))),
+    ...details,
+    ...formalActs,
     ...(await read(() => readPapers(sql, id, opened))),
     ...(await read(() => readFirstCall(sql, rules))),
     ...(await read(() => readGuests(sql, id))),
@@ -521,7 +523,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
-    ...(await read(() => readChairs(sql, id, opened, people.offices))),
+    ...(await read(() => readChairs(sql, id, opened, formalActs.offices))),
   }
   return { ...facts, acts: withoutDirectionsIn(await read(() => readActs(sql, facts))) }
 }

@@ -21,7 +21,16 @@ export type Chosen = Partial<{
 
 export type TermName = keyof Chosen
 
-export const termNames = ['secrecy', 'barred', 'class', 'seats', 'method', 'majority', 'question', 'minutes'] as const satisfies TermName[]
+export const termNames = [
+  'secrecy',
+  'barred',
+  'class',
+  'seats',
+  'method',
+  'majority',
+  'question',
+  'minutes',
+] as const satisfies TermName[]
 
 /** The terms that take the place of the prepared ones, by item. */
 export type NextTerms = Readonly<Record<number, Chosen>>

@@ -112,6 +112,7 @@ function entryMarkup(editing: Editing, entry: Entry): Markup | null {
     case 'fate':
       return endMarkup(editing, item)
     case 'lastText':
+    case 'formalAct':
     case 'substitution':
     case 'break':
       return null

@@ -23,6 +23,7 @@ import { nominees } from './nominees.ts'
 import { warningReader } from '../warnings/reader.ts'
 import { sinceSentTexts } from './since-sent.ts'
 import { decidedTitle } from './titles.ts'
+import { formalActText } from './formal-acts.ts'
 
 /** Each item as it was dealt with. `others` are the votes of no item. */
 export function agenda(
@@ -74,6 +75,8 @@ export function agenda(
         return taskBlocks(entry.item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
+      case 'formalAct':
+        return lines([formalActText(entry.act, facts, wording)])
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
       case 'break':

@@ -14,6 +14,7 @@ import { isPutIn } from './joint.ts'
 import { substitutionsIn } from './substitutions.ts'
 import { notesAfter, notesOn } from './timed-notes.ts'
 import { byItem, type Vote } from './votes.ts'
+import { type FormalAct, formalActsOn } from './formal-acts.ts'
 
 /**
  * An item begins with its `opening` and the secretary's `report`. `lastText` comes before the vote on the whole, and `fate` after
@@ -22,6 +23,7 @@ import { byItem, type Vote } from './votes.ts'
 export type Entry =
   | Readonly<{ type: 'opening' | 'report' | 'lastText' | 'fate' | 'task'; item: MinutesItem }>
   | Readonly<{ type: 'note'; item: MinutesItem | undefined; note: MinutedNote }>
+  | Readonly<{ type: 'formalAct'; item: MinutesItem; act: FormalAct }>
   | Readonly<{ type: 'vote'; item: MinutesItem | undefined; vote: Vote }>
   | Readonly<{ type: 'substitution'; item: undefined; substitution: Substitution }>
   | Readonly<{ type: 'break'; item: undefined; pause: Pause }>
@@ -165,7 +167,15 @@ export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] 
     const children = items.filter(({ parent }) => parent === item.id)
     const subItems = children.filter((one) => !isAmendment(one) && !one.isTask)
     const breaks = timedVotes(item).map(({ time }) => time)
+    const firstVote = firstVoteTime(item) ?? Infinity
     const events = inOrder([
+      ...formalActsOn(facts, item).map((act): Timed => {
+        const { afterPoll = 0 } = act
+        return {
+          time: afterPoll < firstVote ? 0 : afterPoll + noteDelay,
+          entries: [{ type: 'formalAct', item, act }],
+        }
+      }),
       ...notesOn(facts, item).map((note): Timed => ({
         time: (note.afterPoll ?? 0) + noteDelay,
         entries: [{ type: 'note', item, note }],
@@ -181,6 +191,8 @@ export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] 
       ...events.slice(end).flatMap(({ entries }) => entries),
       ...notesBetween(item),
     ]
+    if (facts.finishedDuring?.item === item.id)
+      rest.push({ type: 'formalAct', item, act: { type: 'finished' } })
     if (item.isTask && !votesOn.has(item)) return [{ type: 'task', item }, ...debate, ...rest]
     const final = debate.findLastIndex(
       (one) => one.item === item && one.type === 'vote' && one.vote.isOnWhole,

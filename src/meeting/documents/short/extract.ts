@@ -68,6 +68,8 @@ function bodyOf(minutes: Minutes, { items, persons }: Excerpt, wording: ShortWor
     .filter((item) => !chosen.includes(item))
   const isChosen = (entry: Entry): boolean => {
     const { type, item } = entry
+    // The head of an extract has the convening, whichever items are chosen.
+    if (type === 'formalAct' && entry.act.type !== 'appointed') return false
     if (!item) return type === 'vote' && items.has(outside)
     if (!headings.includes(item)) return chosen.includes(item)
     if (type === 'vote' && chosen.some((one) => isPutIn(entry.vote, one))) return true

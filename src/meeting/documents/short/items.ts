@@ -36,6 +36,7 @@ import { lackOf } from '../../voting/verdict.ts'
 import { isProposal, textBeforeCorrection } from '../../voting/words.ts'
 import { endsWithApologies, isApologies } from '../../voting/item-kinds.ts'
 import { apologiesText, itemForApologies } from './people.ts'
+import { formalActText } from '../minutes/formal-acts.ts'
 
 /** Typed text without a label. Plain text indents it, so that it cannot pass for a decision. */
 export const typed = (text: string): Block[] =>
@@ -232,6 +233,8 @@ export function itemBlocks(
         return taskBlocks(item, t)
       case 'note':
         return [noteBlock(entry.note, wording)]
+      case 'formalAct':
+        return lines([formalActText(entry.act, facts, wording)])
       case 'substitution':
         return lines([substitutionText(entry.substitution, facts, wording)])
       case 'break':

@@ -18,8 +18,9 @@ import { hasCrowd } from './people.ts'
 import type { ShortWording } from './texts.ts'
 import { finalCensus } from '../../voting/verdict.ts'
 import { withoutQuorum } from '../minutes/votes.ts'
+import { printedItems } from '../minutes/entries.ts'
 
-export function noticeTexts({ facts, t, short }: ShortWording): string[] {
+export function noticeTexts({ facts, reader, t, short }: ShortWording): string[] {
   const { convened, rules, firstCallDate = rules.firstCallDate } = facts
   const { date } = formatsOf(t)
   const days = (convened?.sent?.ways ?? []).map(({ first }) => first).sort()
@@ -27,6 +28,8 @@ export function noticeTexts({ facts, t, short }: ShortWording): string[] {
   const stated = [invitedOn && date(invitedOn), invitedBy].filter(Boolean).join(', ')
   // Whom an invitation from elsewhere has reached, and when, Plenum does not know.
   const sent = stated === '' ? convened?.sent : undefined
+  const isUnderItem =
+    reader !== 'extract' && printedItems(facts).some(({ id }) => id === facts.convenedDuring?.item)
   return [
     ...(held !== 'hall' ? [short('held', { held })] : []),
     ...(rules.call === 2
@@ -37,7 +40,7 @@ export function noticeTexts({ facts, t, short }: ShortWording): string[] {
     ...(['unreached', 'late', 'outdated'] as const).flatMap((gap) =>
       sent?.[gap] ? [t(`convened.${gap}`, { count: sent[gap] })] : [],
     ),
-    ...(convened ? [short('convened')] : []),
+    ...(convened && !isUnderItem ? [t('formal.convened')] : []),
   ]
 }
 

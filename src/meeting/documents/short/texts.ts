@@ -7,6 +7,7 @@ import { printedFacts } from '../../minutes/printed.ts'
 import { type DecisionWording, decisionWording, type Reader } from '../decision/texts.ts'
 import { type Vote, votesOf } from '../minutes/votes.ts'
 import { withoutMendedEntries } from '../../minutes/mended-entries.ts'
+import { withoutUnusedTerms } from '../../minutes/unused-terms.ts'
 
 const shortTexts = catalogue('short', english)
 
@@ -15,6 +16,6 @@ export type ShortWording = DecisionWording &
   Readonly<{ votes: readonly Vote[]; short: Texts<typeof english> }>
 
 export function shortWording(minutes: Minutes, language: Language, reader: Reader): ShortWording {
-  const facts = withoutMendedEntries(printedFacts(minutes))
+  const facts = withoutUnusedTerms(withoutMendedEntries(printedFacts(minutes)))
   return { ...decisionWording(facts, language, reader), votes: votesOf(facts), short: shortTexts(language) }
 }

@@ -47,7 +47,11 @@ const stillCounts = (count: Count, later: readonly Count[]): boolean =>
   later.length === 0 ||
   electedBy(count).some((name) => later.every(({ bloc, answers }) => !(bloc ?? answers).includes(name)))
 
-function outcomeOfAll(item: Pick<Item, 'id'>, deciding: readonly Count[], verdict: ItemOutcome['verdict']): ItemOutcome {
+function outcomeOfAll(
+  item: Pick<Item, 'id'>,
+  deciding: readonly Count[],
+  verdict: ItemOutcome['verdict'],
+): ItemOutcome {
   const outcome = deciding
     .map((count) => asOwnCount(item, count))
     .reduce<ItemOutcome>(outcomeAfter, { verdict, names: [] })

@@ -84,7 +84,12 @@ export const ItemFields = v.object({
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
   keepsRivals: v.exactOptional(v.boolean(invalid('keepsRivals'))),
   closed: v.exactOptional(v.boolean(invalid('closed'))),
-  edited: v.exactOptional(v.pipe(v.array(v.picklist(termNames, invalid('edited')), invalid('edited')), v.maxLength(termNames.length, invalid('edited')))),
+  edited: v.exactOptional(
+    v.pipe(
+      v.array(v.picklist(termNames, invalid('edited')), invalid('edited')),
+      v.maxLength(termNames.length, invalid('edited')),
+    ),
+  ),
   base: baseField(invalid('base')),
   before: v.exactOptional(v.nullable(id('before'))),
 })

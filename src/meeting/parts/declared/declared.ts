@@ -24,7 +24,17 @@ function lastEnded({ result }: InAssembly): EndedQuestion[] {
   const openTo = declared
     ? { barred: barred.toSorted((a, b) => a - b), only: census?.class?.members ?? null }
     : null
-  return [{ ...subjectIn({ ...result, kind }), poll, hasQuorum, counted: countedIn(result), isMistyped: false, openTo, demands: [] }]
+  return [
+    {
+      ...subjectIn({ ...result, kind }),
+      poll,
+      hasQuorum,
+      counted: countedIn(result),
+      isMistyped: false,
+      openTo,
+      demands: [],
+    },
+  ]
 }
 
 function afterFact(question: EndedQuestion, fact: DeclaredTypes['fact']): EndedQuestion {

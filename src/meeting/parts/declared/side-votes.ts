@@ -12,7 +12,15 @@ function asCount(ended: EndedQuestion, counted: NonNullable<EndedQuestion['count
   const { poll, question, answers, kind, bloc, repeats, text, wordings, declared } = ended
   const { carried, winner, elected, lacks } = counted
   return {
-    poll, question, answers, kind, bloc, repeats, carried, winner, elected,
+    poll,
+    question,
+    answers,
+    kind,
+    bloc,
+    repeats,
+    carried,
+    winner,
+    elected,
     item: 0,
     office: null,
     isAnnulled: false,
@@ -28,6 +36,8 @@ export const sideVotesEvent = ({ parts, decided }: Assembly): PartEvent => ({
   type: 'sidevotes',
   data: parts.declared.filter(isSideVote).flatMap((ended) => {
     const { poll, question, counted } = ended
-    return counted && decided.has(poll) ? { poll, question, outcome: outcomeOfSideVote(asCount(ended, counted)) } : []
+    return counted && decided.has(poll)
+      ? { poll, question, outcome: outcomeOfSideVote(asCount(ended, counted)) }
+      : []
   }),
 })

@@ -56,8 +56,19 @@ export type ShownDecision = ShownOutcome & Readonly<{ item: Item; name: string }
 
 /** A question that decides no item is shown like an item without a number. No item has a negative id. */
 const asItem = ({ poll, question, outcome }: SideVotesData[number]): Item => ({
-  id: -poll, label: '', kind: 'other', parent: null, title: question, text: '', mover: '', proposed: false,
-  state: 'done', voted: true, amended: false, candidates: [], outcome,
+  id: -poll,
+  label: '',
+  kind: 'other',
+  parent: null,
+  title: question,
+  text: '',
+  mover: '',
+  proposed: false,
+  state: 'done',
+  voted: true,
+  amended: false,
+  candidates: [],
+  outcome,
 })
 
 /** The decisions of the closing screen. Amendments and clauses are only steps towards one, and a resolved rival ends the others. */

@@ -34,7 +34,6 @@ export function withChosen(state: State, given: Draft, chosen: Chosen): Draft {
 export const givenByServer = (state: State, item: Item, prepared = termsToPut(item, state)): Draft =>
   withChosen(state, prepared, state.nextTerms?.[item.id] ?? {})
 
-
 /** What an item's form shows after a vote that does not stand. The question follows the words, which that form can change. */
 export function withKeptTerms(state: State, item: Item, prepared: Draft): Draft {
   const { isMajorityChosen: _, ...terms } = givenByServer(state, item, prepared)
@@ -45,6 +44,8 @@ export function withKeptTerms(state: State, item: Item, prepared: Draft): Draft 
 export function editedAgainstKept(state: State, item: Item, terms: Draft): Pick<ItemPatch, 'edited'> {
   const shown = chosenIn(withKeptTerms(state, item, termsOf(item, state)))
   const saved = chosenIn(terms)
-  const edited = namesOf(state.nextTerms?.[item.id] ?? {}).filter((name) => !isAlike(shown[name], saved[name]))
+  const edited = namesOf(state.nextTerms?.[item.id] ?? {}).filter(
+    (name) => !isAlike(shown[name], saved[name]),
+  )
   return edited.length > 0 ? { edited } : {}
 }

@@ -26,7 +26,8 @@ function UnsureQuorum({ state, unsure }: { state: State; unsure: Absent }): JSX.
   // The refusal names these people, so it is untrue once one of them is back or has gone.
   useEffect(
     () => () => {
-      for (const { key, code } of client.state.refusals) if (code === 'quorumUnsure') client.dismissRefusal(key)
+      for (const { key, code } of client.state.refusals)
+        if (code === 'quorumUnsure') client.dismissRefusal(key)
     },
     [unsure.count],
   )

@@ -26,7 +26,7 @@ import { Middle } from './middle.tsx'
 import { More, needsWayBack, officesPanel, subItemPanel, type Panel } from './more.tsx'
 import { Notes } from './notes.tsx'
 import { itemNow, itemWith } from './order.ts'
-import { type Local, momentOf, phaseOf } from './phase.ts'
+import { type Local, momentOf, offersConvening, phaseOf } from './phase.ts'
 import { useLocal } from './use-local.ts'
 import { ReviewBoxes } from './review-boxes.tsx'
 import { useHiddenSide } from './side.ts'
@@ -143,9 +143,6 @@ export function Desk({
   )
   const takesDemands = meeting?.state === 'open' && !poll && state.declarations.length > 0
   const hasNotes = meeting?.state === 'open'
-  // It is offered after the opening, and once more before the end.
-  const isUnstated =
-    hasNotes && isChair(state) && !state.details.convened && ['between', 'end'].includes(phase.type)
   const notes = <Notes state={state} item={itemWith(agenda, local.picked) ?? itemNow(agenda)} />
   return (
     <div class={`desk-page at-${phase.type}${isTablet && !isPreparing ? ' on-tablet' : ''}`} tabIndex={-1}>
@@ -234,7 +231,7 @@ export function Desk({
                 </div>
               </details>
             )}
-            {isUnstated && (
+            {offersConvening(state, phase) && (
               <button type="button" class="desk-convened" onClick={() => open('convened')}>
                 {t('do.convened')}
               </button>

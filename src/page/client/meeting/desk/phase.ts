@@ -171,3 +171,18 @@ export function phaseOf(state: State, given: Local): Phase {
   if (item.kind === 'election' && (!item.voted || seats !== null)) return { type: 'nominations', item, seats }
   return { type: item.kind === 'amendment' ? 'amendment' : 'item', item }
 }
+
+/** Elections, such as that of the chair, often come before the statement of due convening. */
+const wasMotionPut = ({ agenda, sidevotes = [] }: State): boolean =>
+  sidevotes.length > 0 ||
+  agenda.some(({ kind, outcome }) => kind !== 'election' && outcome && outcome.verdict !== 'elected')
+
+/** That statement is at hand until it is made or a motion is put, and once more before the end. */
+export function offersConvening(state: State, { type }: Phase): boolean {
+  if (state.meeting?.state !== 'open' || !isChair(state) || state.details.convened) return false
+  return (
+    type === 'between' ||
+    type === 'end' ||
+    ((type === 'item' || type === 'nominations') && !wasMotionPut(state))
+  )
+}

@@ -226,7 +226,7 @@ export const legalKinds = ['privacy', 'imprint'] as const
 export type LegalKind = (typeof legalKinds)[number]
 export const maxLegalText = 20_000
 
-export type { OpenItem } from '../meeting/api.ts'
+export type { CarriedMotion, OpenItem } from '../meeting/api.ts'
 
 export type ListedDecision = Decision & Readonly<{ correctionMark?: string | undefined }>
 

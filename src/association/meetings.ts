@@ -70,12 +70,13 @@ export async function lockMeeting(tx: ISql, id: number): Promise<number> {
   return row.state
 }
 
-/** Makes an assembly, with a key for everybody who is invited, and returns its id. `copyOf` lends its agenda. */
+/** Makes an assembly, with a key for everybody who is invited, and returns its id. `copyOf` lends its agenda, less the items `leavesOut`. */
 export async function createMeeting(
   tx: ISql,
   plan: Plan,
   copyOf: number | null,
   rulesOf = copyOf,
+  leavesOut: readonly number[] = [],
 ): Promise<number> {
   await lockRoll(tx)
   const [{ id }] = await tx<[{ id: number }]>`
@@ -91,7 +92,7 @@ export async function createMeeting(
   }
   if (copyOf !== null && !plan.until) {
     await lockMeeting(tx, copyOf)
-    await copyAgenda(tx, copyOf, id)
+    await copyAgenda(tx, copyOf, id, leavesOut)
   }
   if (plan.until) await makeLong(tx, id)
   await changeMeeting(tx, id, plan, null)

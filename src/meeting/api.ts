@@ -65,7 +65,7 @@ export {
   readTellerRefusals,
   remindTellers,
 } from './long/secret/progress.ts'
-export { copyAgenda } from './store/copy-agenda.ts'
+export { type CarriedMotion, copyAgenda, readCarriedMotions } from './store/copy-agenda.ts'
 export { readElectionResults } from './long/election-results.ts'
 export { attachMinutes, listUnapproved, planItems, replaceElections } from './store/planned-items.ts'
 export {

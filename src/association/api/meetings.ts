@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
 import { coversMember, keepCovered } from '../../access/group-scope.ts'
-import { readRules, storeKind } from '../../meeting/api.ts'
+import { readCarriedMotions, readRules, storeKind } from '../../meeting/api.ts'
 import { planApproval } from '../approvals.ts'
 import { type Person, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
@@ -36,6 +36,8 @@ import { sessionSecret } from './session.ts'
 const NewFields = v.object({
   ...PlanFields.entries,
   copyOf: v.nullish(Id, null),
+  /** The items of `copyOf` that stay behind. */
+  leavesOut: v.optional(v.pipe(v.array(Id), v.maxLength(1000)), []),
   rulesOf: v.nullish(Id, null),
   /** The meetings whose minutes it is to approve, the newest first. */
   approves: v.optional(v.pipe(v.array(Id), v.maxLength(100)), []),
@@ -98,12 +100,16 @@ export const meetingRoutes = [
     log: 'meetingAdded',
     once: { makes: 'meeting' },
     body: NewFields,
-    handle: ({ transaction, caller, body: { copyOf, rulesOf, approves, madeAs, table, ...plan } }) =>
+    handle: ({
+      transaction,
+      caller,
+      body: { copyOf, leavesOut, rulesOf, approves, madeAs, table, ...plan },
+    }) =>
       transaction(async (tx) => {
         await admitPlan(tx, caller, null, plan)
         for (const source of [copyOf, rulesOf, table?.minutesOf ?? null, ...approves])
           await requireOwnMeeting(tx, caller, source)
-        const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
+        const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf, leavesOut)
         if (table) await planTable(tx, id, table, caller.name)
         for (const earlier of approves) await planApproval(tx, id, earlier)
         if (madeAs) await storeKind(tx, id, madeAs)
@@ -160,6 +166,13 @@ export const meetingRoutes = [
       if (!rules) throw noMeeting(meeting)
       return rules
     },
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/carried',
+    summary: "Lists a meeting's carried motions that a copy would have.",
+    allows: everyRole,
+    handle: ({ sql, params }) => readCarriedMotions(sql, params.meeting),
   }),
   route({
     method: 'POST',

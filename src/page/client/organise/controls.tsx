@@ -209,8 +209,7 @@ export function Asking({
   )
 }
 
-/** `place` is null while it cannot be reached. */
-export type Place = Readonly<{ place: string | null; label: string; isDone?: boolean }>
+export type Place = Readonly<{ place: string; label: string; isDone?: boolean }>
 
 type PlacesProps = {
   label: string
@@ -225,7 +224,7 @@ export function Places({ label, look, places, current }: PlacesProps): JSX.Eleme
       <ol>
         {places.map(({ place, label, isDone }) => (
           <li key={label} class={isDone ? 'done' : ''}>
-            <a {...(place !== null && { href: `#${place}` })} aria-current={place === current && 'page'}>
+            <a href={`#${place}`} aria-current={place === current && 'page'}>
               {label}
             </a>
           </li>

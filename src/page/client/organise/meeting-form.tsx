@@ -8,7 +8,7 @@ import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { timeOf } from './when.ts'
 import { WhenField } from './when-field.tsx'
-import { ownZone, ZoneField } from './zone-field.tsx'
+import { ownZone, ZoneField, zoneName } from './zone-field.tsx'
 import { countLeftOut, LostVoteBox } from './lost-vote-box.tsx'
 import { type Who, WhoField, whoWords } from './who-field.tsx'
 import { saveChanges } from './save-changes.ts'
@@ -16,6 +16,8 @@ import { useDraft } from '../kit/drafts/use-draft.ts'
 import { sendOnce, useOwnDrafts } from './drafts.ts'
 import { useCopiedApprovals } from './copied-approvals.tsx'
 import { redatedTitle } from './dated-title.ts'
+import { useCopiedMotions } from './copied-motions.tsx'
+import { chairsOfCopy } from './present-chair.ts'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -34,12 +36,14 @@ const withoutGroupMembers = <Plan extends Who>(plan: Plan): Plan =>
 export function MeetingForm({ association, meeting, source, earlier = [], onSaved }: Props): JSX.Element {
   const { data: people, fault } = useLoaded('/people')
   const groups = useLoaded('/groups').data ?? []
+  const seats = useLoaded('/seats').data ?? []
   const action = useAction()
+  const chairsFor = (copied: MeetingSummary): number[] => chairsOfCopy(copied, groups, seats)
   const known = meeting ?? source
   const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
   const first = {
     ...{ title, when: meeting?.when ?? '', zone, place, call: known?.call ?? '', copyOf: source?.id ?? null },
-    chairs: known?.chairs.map(({ id }) => id) ?? [],
+    chairs: meeting?.chairs.map(({ id }) => id) ?? (source ? chairsFor(source) : []),
     members: known?.members ?? null,
     group: known?.group ?? association.ownGroup,
     keepsRules: true,
@@ -49,6 +53,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const { seen, change } = draft
   const { keepsRules, ...plan } = draft.values
   const { ticks, approves } = useCopiedApprovals(plan)
+  const motions = useCopiedMotions(plan.copyOf)
   if (!people) return <Fault>{fault}</Fault>
   const checked = earlier.filter(({ unseen }) => !unseen.includes('rules'))
   // A committee's quorum is no start for a meeting of anybody else.
@@ -78,7 +83,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         title: plan.title || titleOn(plan.when, copied),
         place: plan.place || copied.place,
         call: plan.call || copied.call,
-        chairs: plan.chairs.length > 0 ? plan.chairs : copied.chairs.map(({ id }) => id),
+        chairs: plan.chairs.length > 0 ? plan.chairs : chairsFor(copied),
       }),
     })
   }
@@ -87,7 +92,10 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
     if (!meeting) {
-      const { id } = await sendOnce(draft, { ...made, approves }, (body) => call('POST', '/meetings', body))
+      const leavesOut = await motions.readLeftOut()
+      const { id } = await sendOnce(draft, { ...made, approves, leavesOut }, (body) =>
+        call('POST', '/meetings', body),
+      )
       draft.end()
       return await onSaved(id)
     }
@@ -111,6 +119,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     draft.end()
     await onSaved(meeting.id)
   }
+  const zoneField = <ZoneField zone={plan.zone} onChange={(zone) => change({ zone })} />
   const isOpen = meeting?.state === 'open'
   return (
     <Form
@@ -148,6 +157,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         </Field>
       )}
       {ticks}
+      {motions.ticks}
       <PeopleField
         isForFew
         label={t('meeting.chairs')}
@@ -165,7 +175,14 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       </div>
       {!isOpen && (
         <>
-          <ZoneField zone={plan.zone} onChange={(zone) => change({ zone })} />
+          {first.zone === association.zone ? (
+            <details>
+              <summary>{t('zone.is', { zone: zoneName(plan.zone) })}</summary>
+              {zoneField}
+            </details>
+          ) : (
+            zoneField
+          )}
           <WhoField
             label={t('meeting.who')}
             listLabel={t('meeting.members')}

@@ -21,6 +21,7 @@ import { Footer } from '../ballot/footer.tsx'
 import { BoardPage } from './members/board.tsx'
 import { LegalForm } from './legal.tsx'
 import { Publishing } from './publishing.tsx'
+import { LinksCaution } from './invitations/index.tsx'
 
 const parents: Record<string, string> = {
   name: 'settings',
@@ -32,28 +33,21 @@ const parents: Record<string, string> = {
 }
 
 /** What a new association has to do, in order. */
-function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
-  const meeting = firstMeeting === null ? null : `meeting/${firstMeeting}`
-  return [
-    { place: 'name', label: t('step.name'), isDone: name !== '' },
-    { place: 'members', label: t('members'), isDone: members > 0 },
-    { place: meeting ? `${meeting}/change` : 'new', label: t('step.meeting'), isDone: meeting !== null },
-    { place: meeting, label: t('step.prepare'), isDone: isPrepared },
-    { place: meeting && `${meeting}/invitations`, label: t('invitations'), isDone: hasInvited },
-  ]
-}
+const stepsOf = ({ name, members }: Overview): Place[] => [
+  { place: 'name', label: t('step.name'), isDone: name !== '' },
+  { place: 'members', label: t('members'), isDone: members > 0 },
+  { place: 'new', label: t('step.meeting') },
+]
 
-/** Until links have gone out or a vote is made, five steps lead through the sections. */
+/** Three steps lead to the first meeting. Its own tabs lead on, and the page opens there until links have gone out. */
 function locate(association: Overview, asked: string): { steps: Place[] | null; place: string } {
-  const steps =
-    association.role !== 'administrator' ||
-    association.hasInvited ||
-    association.hasVotes ||
-    /^(vote|kinds|table|board\/vote)/.test(asked)
-      ? null
-      : stepsOf(association)
-  const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')
-  return { steps, place }
+  const { role, hasInvited, hasVotes, firstMeeting, isPrepared } = association
+  if (role !== 'administrator' || hasInvited || hasVotes || /^(vote|kinds|table|board\/vote)/.test(asked))
+    return { steps: null, place: asked || 'home' }
+  if (firstMeeting !== null)
+    return { steps: null, place: asked || `meeting/${firstMeeting}${isPrepared ? '/invitations' : ''}` }
+  const steps = stepsOf(association)
+  return { steps, place: asked || (steps.find(({ isDone }) => !isDone)?.place ?? 'home') }
 }
 
 export function Sections({
@@ -64,7 +58,7 @@ export function Sections({
   place: string
 }): JSX.Element {
   const { steps, place } = locate(association, asked)
-  const [section = '', , tab] = place.split('/')
+  const [section = ''] = place.split('/')
   const sections = (['home', 'meetings', 'decisions', 'members', 'settings'] as const)
     .filter((one) => one !== 'members' || association.role !== 'groupOrganiser')
     .map((one) => ({
@@ -72,12 +66,7 @@ export function Sections({
       label: t(one === 'meetings' ? 'menu.meetings' : one),
     }))
   return steps ? (
-    <Places
-      label={t('steps')}
-      look="steps"
-      places={steps}
-      current={tab === 'invitations' || tab === 'change' ? place : place.split('/', 2).join('/')}
-    />
+    <Places label={t('steps')} look="steps" places={steps} current={section} />
   ) : (
     <Places
       label={t('sections')}
@@ -107,13 +96,6 @@ export function Office({
   const hasLongList = section === 'members' && association.entitled > fewMembers
   const others = steps && (
     <p class="row others">
-      {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
-      {association.firstMeeting !== null && section === 'home' && (
-        <>
-          <a href="#meetings">{t('menu.meetings')}</a>
-          <a href="#decisions">{t('decisions')}</a>
-        </>
-      )}
       <a href="#settings">{t('settings')}</a>
     </p>
   )
@@ -133,6 +115,7 @@ export function Office({
         <>
           <h2>{t('welcome')}</h2>
           <p>{t('welcome.about')}</p>
+          <LinksCaution url={association.url} />
           <AssociationForm
             {...props}
             isFirstStep

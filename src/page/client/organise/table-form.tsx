@@ -24,6 +24,7 @@ import { Tick } from '../forms/choice-fields.tsx'
 import { pasteAgenda } from '../forms/prepare/pasted-html.ts'
 import { WordsQuestion } from '../forms/prepare/pasted-ticks.tsx'
 import { datedTitle } from './dated-title.ts'
+import { chairsOfCopy } from './present-chair.ts'
 
 export const fitsTable = ({ members }: GroupData): boolean =>
   members.length > 0 && members.length <= maxAtTable
@@ -130,11 +131,13 @@ function TableForm({
   const action = useAction()
   const [asksWords, setAsksWords] = useState(false)
   const drafts = useOwnDrafts()
+  const seats = useLoaded('/seats').data ?? []
+  const [chair] = last ? chairsOfCopy(last, groups, seats) : []
   const first = {
     title: null as string | null,
     when: '',
     place: last?.place ?? '',
-    chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
+    chair: String(members.find(({ id }) => id === chair)?.id ?? ''),
     quorum: String(quorum),
     approves: true,
     castingVote: hasCastingVote,

@@ -13,8 +13,11 @@ import { Contents } from './wording.tsx'
 
 export { MailSettings } from './mail-settings.tsx'
 
-const cautionAbout = (url: string): 'onlyHere' | 'plainHttp' | null =>
-  isOnlyHere(url) ? 'onlyHere' : url.startsWith('http:') ? 'plainHttp' : null
+/** What is wrong with the address with which links begin, if anything. */
+export function LinksCaution({ url }: { url: string }): JSX.Element | null {
+  const caution = isOnlyHere(url) ? 'onlyHere' : url.startsWith('http:') ? 'plainHttp' : null
+  return caution && <p class="caution">{t(caution, { url })}</p>
+}
 
 /** Keeps the list up to date, more often while mails are going out. */
 export function useList(address: InvitationsPath | `${InvitationsPath}?${string}`): Loaded<InvitationList> {
@@ -44,7 +47,6 @@ export function Invitations({
   useEffect(() => {
     if (hasBegun && !association.hasInvited) void onChange()
   }, [JSON.stringify([data?.counts, data?.convening?.ways])])
-  const caution = cautionAbout(association.url)
   if (!data) return <Fault>{fault}</Fault>
   const props = { path, url: association.url, list: data, onChange: reload }
   const { outdated, toUpdate, waiting } = data.counts
@@ -52,7 +54,7 @@ export function Invitations({
   return (
     <>
       <Fault>{fault}</Fault>
-      {caution && <p class="caution">{t(caution, { url: association.url })}</p>}
+      <LinksCaution url={association.url} />
       {!data.isOver && outdated > 0 && waiting === 0 && (
         <p class="caution">
           {t(data.isVote ? 'vote.changed' : 'changed', { n: outdated })}{' '}
@@ -61,7 +63,7 @@ export function Invitations({
         </p>
       )}
       {!data.isOver && <ByMail {...props} />}
-      {!data.isOver && <Contents {...props} layout={queryOf(layout)} />}
+      {!data.isOver && <Contents {...props} />}
       {!data.isOver && !data.mailsOnly && <OnPaper {...props} layout={layout} onLayout={setLayout} />}
       <InvitedList
         {...props}

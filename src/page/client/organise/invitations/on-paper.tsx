@@ -36,9 +36,9 @@ export const LettersDue = ({ meeting, language, count }: DueProps): JSX.Element 
 
 type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
 
-/** Cards, letters, and the file for a mail merge. */
+/** Cards, letters, and the file for a mail merge. They are folded away as long as mail reaches everybody. */
 export function OnPaper({ path, list, layout, onLayout }: Props): JSX.Element {
-  const { counts, allowsProxies, hasPapers, isOnlyOnline } = list
+  const { counts, server, allowsProxies, hasPapers, isOnlyOnline } = list
   const [chosen, choose] = useState<{ group: Group; start: number } | null>(null)
   // Letters that were opened may not have left the printer.
   const withoutMail = counts.toPrint > 0 ? 'toPrint' : 'unmailed'
@@ -53,69 +53,79 @@ export function OnPaper({ path, list, layout, onLayout }: Props): JSX.Element {
   const from = start < found ? start : 0
   const query = `group=${group}&from=${from}&${queryOf(layout)}`
   const offered = { withForm: allowsProxies, withPapers: hasPapers }
+  const isNeeded = counts.unmailed > 0 || !server || server.trouble !== null
   return (
-    <section class="card stack">
-      <h3>{t('onPaper')}</h3>
-      <p>{t('onPaper.about')}</p>
-      {isOnlyOnline && <p class="caution">{t('onPaper.onlyOnline')}</p>}
-      <div class="pair">
-        <GroupChoice
-          label={t('onPaper.for')}
-          group={group}
-          counts={counts}
-          onChoose={(one) => choose({ group: one, start: 0 })}
-        />
-        <select
-          aria-label={t('onPaper.envelope')}
-          value={layout.window}
-          onChange={(event) => onLayout({ ...layout, window: event.currentTarget.value as Layout['window'] })}
-        >
-          {(['left', 'right'] as const).map((side) => (
-            <option key={side} value={side}>
-              {t('onPaper.window', { side })}
-            </option>
-          ))}
-        </select>
-        {found > printedAtOnce && (
+    <details class="card on-paper" open={isNeeded}>
+      <summary>
+        <h3>{t('onPaper')}</h3>
+      </summary>
+      <div class="stack">
+        <p>{t('onPaper.about')}</p>
+        {isOnlyOnline && <p class="caution">{t('onPaper.onlyOnline')}</p>}
+        <div class="pair">
+          <GroupChoice
+            label={t('onPaper.for')}
+            group={group}
+            counts={counts}
+            onChoose={(one) => choose({ group: one, start: 0 })}
+          />
           <select
-            aria-label={t('onPaper.part')}
-            value={from}
-            onChange={(event) => choose({ group, start: Number(event.currentTarget.value) })}
+            aria-label={t('onPaper.envelope')}
+            value={layout.window}
+            onChange={(event) =>
+              onLayout({ ...layout, window: event.currentTarget.value as Layout['window'] })
+            }
           >
-            {Array.from({ length: parts }, (_, part) => part * printedAtOnce).map((first) => (
-              <option key={first} value={first}>
-                {t('list.range', { from: first + 1, to: Math.min(first + printedAtOnce, found), found })}
+            {(['left', 'right'] as const).map((side) => (
+              <option key={side} value={side}>
+                {t('onPaper.window', { side })}
               </option>
             ))}
           </select>
-        )}
-      </div>
-      {(['withForm', 'withPapers'] as const)
-        .filter((enclosure) => offered[enclosure])
-        .map((enclosure) => (
-          <label key={enclosure} class="choice">
-            <input
-              type="checkbox"
-              checked={layout[enclosure]}
-              onChange={(event) => onLayout({ ...layout, [enclosure]: event.currentTarget.checked })}
-            />
-            {t(`onPaper.${enclosure}`)}
-          </label>
-        ))}
-      {found > 0 && (
-        <div class="row">
-          <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=cards&${query}`)}>
-            {t('onPaper.cards')}
-          </a>
-          <a class="button" {...inNewTab} href={addressOf(`${path}/letters?${query}`)}>
-            {t('onPaper.letters')}
-          </a>
-          <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)}>
-            {t('onPaper.file')}
-          </a>
+          {found > printedAtOnce && (
+            <select
+              aria-label={t('onPaper.part')}
+              value={from}
+              onChange={(event) => choose({ group, start: Number(event.currentTarget.value) })}
+            >
+              {Array.from({ length: parts }, (_, part) => part * printedAtOnce).map((first) => (
+                <option key={first} value={first}>
+                  {t('list.range', { from: first + 1, to: Math.min(first + printedAtOnce, found), found })}
+                </option>
+              ))}
+            </select>
+          )}
         </div>
-      )}
-      <p class="hint">{t('onPaper.logged')}</p>
-    </section>
+        {(['withForm', 'withPapers'] as const)
+          .filter((enclosure) => offered[enclosure])
+          .map((enclosure) => (
+            <label key={enclosure} class="choice">
+              <input
+                type="checkbox"
+                checked={layout[enclosure]}
+                onChange={(event) => onLayout({ ...layout, [enclosure]: event.currentTarget.checked })}
+              />
+              {t(`onPaper.${enclosure}`)}
+            </label>
+          ))}
+        {found > 0 && (
+          <div class="row">
+            <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=cards&${query}`)}>
+              {t('onPaper.cards')}
+            </a>
+            <a class="button" {...inNewTab} href={addressOf(`${path}/letters?${query}`)}>
+              {t('onPaper.letters')}
+            </a>
+            <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)}>
+              {t('onPaper.file')}
+            </a>
+            <a class="link" {...inNewTab} href={addressOf(`${path}/preview/letter?${queryOf(layout)}`)}>
+              {t('preview.letter')}
+            </a>
+          </div>
+        )}
+        <p class="hint">{t('onPaper.logged')}</p>
+      </div>
+    </details>
   )
 }

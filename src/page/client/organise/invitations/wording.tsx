@@ -18,8 +18,8 @@ const wordingFormName = (path: string): string => `wording ${path}`
 export const useHasWordingDraft = (path: string): boolean =>
   useOwnDrafts().read(wordingFormName(path)) !== null
 
-/** What the invitation says, and by when it has to go. `layout` is the query for letters. */
-export function Contents({ layout, ...props }: ListProps & { layout: string }): JSX.Element {
+/** What the invitation says, and by when it has to go. */
+export function Contents(props: ListProps): JSX.Element {
   const { path, list } = props
   const [shown, show] = useState<'form' | 'mail' | null>(useHasWordingDraft(path) ? 'form' : null)
   const isOwn = parts.some((part) => list.wording[part] !== '')
@@ -42,9 +42,6 @@ export function Contents({ layout, ...props }: ListProps & { layout: string }): 
           >
             {t('preview')}
           </button>
-          <a class="link" {...inNewTab} href={addressOf(`${path}/preview/letter?${layout}`)}>
-            {t('preview.letter')}
-          </a>
           {list.allowsProxies && (
             <a class="link" {...inNewTab} href={addressOf(`${path}/proxy-form`)}>
               {t('proxy.print')}

@@ -23,7 +23,7 @@ export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'c
 export type PassHolder =
   | (Scope & Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>)
   | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
-  | Readonly<{ type: 'clerk'; meeting: number; name: string }>
+  | Readonly<{ type: 'clerk'; meeting: number; name: string; organiser: number }>
   | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string; organiser: number }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 

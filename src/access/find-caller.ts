@@ -150,7 +150,7 @@ async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Pro
   if (!found) return null
   if (found.may_act && found.member_id !== null) {
     const [opensDesk] = await sql`select from ${deskPasses(sql)} d where key = ${hashOf(pass)}`
-    return opensDesk ? { type: 'clerk', meeting, name: found.name } : null
+    return opensDesk ? { type: 'clerk', meeting, name: found.name, organiser: found.id } : null
   }
   if (found.may_edit) return { type: 'editingOrganiser', meeting, name: found.name, organiser: found.id }
   return {

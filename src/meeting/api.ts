@@ -156,7 +156,7 @@ export {
   wordedFor,
 } from './documents/decision-list.ts'
 export { readMinutesFiles } from './documents/minutes-files.ts'
-export { baseName } from './documents/record/file-name.ts'
+export { baseName, safeFileName } from './documents/record/file-name.ts'
 export { answerText } from './documents/minutes/verdict.ts'
 export { linkEntryText } from './documents/minutes/links.ts'
 export { minutesTexts } from './documents/minutes/document.ts'

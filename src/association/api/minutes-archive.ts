@@ -1,16 +1,17 @@
-// The files of one download with a body's minutes. They are made a meeting at a time.
+// The files of one download with a body's minutes and their papers. They are made a meeting at a time.
 
 import type { Sql } from 'postgres'
 import { coversMeeting, groupOfMeeting, type Scope } from '../../access/group-scope.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
 import type { ZipEntry } from '../../edge/files/zip.ts'
-import { baseName, decisionLines, listDecisions, readMinutesFiles } from '../../meeting/api.ts'
+import { baseName, decisionLines, listDecisions, readMinutesFiles, safeFileName } from '../../meeting/api.ts'
 import { unlistedMeetings } from '../../secretariat/decisions.ts'
 import type { Language } from '../../texts/languages.ts'
 import type { Decision } from '../data.ts'
 import { readDecisions } from '../decisions.ts'
 import { isForAll } from '../outlines.ts'
+import { listPapers, readPaper } from '../../secretariat/papers.ts'
 
 const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
 export const decisionHeadings = row(...columns, 'link', 'decision', 'warnings', 'name')
@@ -60,6 +61,17 @@ export async function listHeld(sql: Sql, { body, from, to, scope }: Wanted): Pro
     order by d.decided_at, m.id`
 }
 
+/** Two papers can have one name, so the later gets its id. */
+async function* paperFiles(sql: Sql, meeting: number, folder: string): AsyncGenerator<ZipEntry> {
+  const taken = new Set<string>()
+  for (const paper of await listPapers(sql, meeting)) {
+    const plain = safeFileName(paper.name.replace(/\.pdf$/i, ''))
+    const name = plain === '' || taken.has(plain.toLowerCase()) ? `${plain} (${paper.id})`.trim() : plain
+    taken.add(name.toLowerCase())
+    yield { name: `${folder}/${name}.pdf`, pieces: readPaper(sql, paper) }
+  }
+}
+
 export async function* archiveFiles(
   sql: Sql,
   wanted: Wanted,
@@ -88,5 +100,6 @@ export async function* archiveFiles(
       isSigned: signed === 'yes',
     }))
       yield { name: `${name} ${ending}`, pieces }
+    yield* paperFiles(sql, one.meeting, `${name} papers`)
   }
 }

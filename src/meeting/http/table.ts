@@ -8,6 +8,7 @@ import { electionRoutes } from './election.ts'
 import { extractRoutes } from './extract.ts'
 import { minutesRoutes } from './minutes.ts'
 import { noteRoute } from './notes.ts'
+import { ownLinkRoutes } from './own-link.ts'
 import { recordRoutes } from './record.ts'
 import { reportRoute } from './report.ts'
 import { resultNotesRoute } from './result-notes.ts'
@@ -32,6 +33,7 @@ export const meetingTable = [
   ...electedRoutes,
   ...detailRoutes,
   ...apologyRoutes,
+  ...ownLinkRoutes,
   ...ballotListRoutes,
   ballotPapersRoute,
   preparedPapersRoute,

@@ -18,6 +18,7 @@ import { useCopiedApprovals } from './copied-approvals.tsx'
 import { redatedTitle } from './dated-title.ts'
 import { useCopiedMotions } from './copied-motions.tsx'
 import { chairsOfCopy } from './present-chair.ts'
+import { useMovedWording } from './moved-wording.tsx'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -54,6 +55,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const { keepsRules, ...plan } = draft.values
   const { ticks, approves } = useCopiedApprovals(plan)
   const motions = useCopiedMotions(plan.copyOf)
+  const wording = useMovedWording(meeting, plan, association.language)
   if (!people) return <Fault>{fault}</Fault>
   const checked = earlier.filter(({ unseen }) => !unseen.includes('rules'))
   // A committee's quorum is no start for a meeting of anybody else.
@@ -116,6 +118,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       }),
       send: (changes) => call('PUT', `/meetings/${meeting.id}`, changes),
     })
+    await wording.save()
     draft.end()
     await onSaved(meeting.id)
   }
@@ -140,6 +143,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
           <WhenField value={plan.when} onInput={({ currentTarget }) => move(currentTarget.value)} />
         </div>
       )}
+      {wording.fields}
       {earlier.length > 0 && (
         <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
           <select

@@ -40,6 +40,7 @@ import { mayLeaveForms } from '../../kit/leave-warning.ts'
 import { StepDrafts } from './step-drafts.tsx'
 import { useTimeUp } from '../../ballot/time-up.ts'
 import { WaitingProposals } from './proposals.tsx'
+import { MailOwnLink } from './mail-own-link.tsx'
 
 /** `onTable` is null unless the meeting can be held on one page. `broughtItem` is the item for which that page was left. */
 type DeskProps = Common & { state: State; onTable: (() => void) | null; broughtItem: number | null }
@@ -182,6 +183,9 @@ export function Desk({
           )}
           {/* The ballot stays mounted under a panel: it may be drawing a paper. */}
           <div class="step" hidden={isPanelShown}>
+            {state.presiding === null && !isPreparing && !poll && phase.type !== 'finished' && (
+              <MailOwnLink />
+            )}
             {isPreparing ? (
               preparing.view
             ) : (

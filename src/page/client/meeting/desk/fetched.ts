@@ -12,6 +12,7 @@ type Answers = {
   'minutes.json': { facts: MinutesFacts }
   'minutes.changes': Record<number, string[]>
   'next-terms.json': NextTerms
+  'own-link': { isChair: boolean }
   'void-votes.json': Result[]
 }
 

@@ -91,7 +91,9 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {phase === 'papers' && unsigned.length > 0 && (
         <p>{t('voting.signers', { names: namesOf(unsigned) })}</p>
       )}
-      {phase === 'urn' && notInBox > 0 && <p>{t('voting.notInBox', { n: notInBox })}</p>}
+      {phase === 'urn' && notInBox > 0 && (
+        <p>{t('voting.notInBox', { n: papers - notInBox, all: papers })}</p>
+      )}
       {phase === 'urn' && (
         <p class="hint">
           {t('voting.secret')} {notInBox > 0 && t('voting.callVoters')}

@@ -9,6 +9,8 @@ import { t } from './texts.ts'
 import { saveChanges } from '../save-changes.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { useOwnDrafts } from '../drafts.ts'
+import type { Wording } from '../../../../hub/wording.ts'
+import type { InvitationsPath } from '../routes.ts'
 
 const parts = ['opening', 'closing', 'signature'] as const
 
@@ -54,6 +56,35 @@ export function Contents(props: ListProps): JSX.Element {
   )
 }
 
+export const saveWording = (
+  path: InvitationsPath,
+  { seen, values }: Record<'seen' | 'values', Wording>,
+): Promise<void> =>
+  saveChanges({
+    seen,
+    values,
+    describe: ({ opening, closing, signature }) => ({
+      opening: [t('wording.opening'), opening],
+      closing: [t('wording.closing'), closing],
+      signature: [t('wording.signature'), signature],
+    }),
+    send: (changes) => call('PUT', `${path}/wording`, changes),
+  })
+
+type FieldProps = { part: keyof Wording; value: string; onChange: (text: string) => void }
+
+/** The server refuses what is too long. A field with a greatest length would cut a pasted text off without a word. */
+export const WordingField = ({ part, value, onChange }: FieldProps): JSX.Element => (
+  <Field label={t(`wording.${part}`)}>
+    <textarea
+      dir="auto"
+      rows={part === 'opening' ? 5 : 3}
+      value={value}
+      onInput={(event) => onChange(event.currentTarget.value)}
+    />
+  </Field>
+)
+
 export function WordingForm({
   path,
   list,
@@ -64,15 +95,7 @@ export function WordingForm({
   const { values: wording } = draft
   const action = useAction(t)
   const save = async (): Promise<void> => {
-    await saveChanges({
-      ...draft,
-      describe: ({ opening, closing, signature }) => ({
-        opening: [t('wording.opening'), opening],
-        closing: [t('wording.closing'), closing],
-        signature: [t('wording.signature'), signature],
-      }),
-      send: (changes) => call('PUT', `${path}/wording`, changes),
-    })
+    await saveWording(path, draft)
     draft.end()
     await onChange()
     onDone(true)
@@ -88,19 +111,16 @@ export function WordingForm({
       {t('cancel')}
     </button>
   )
-  // The server refuses what is too long. A field with a greatest length would cut a pasted text off without a word.
   return (
     <Form action={action} submit={t('wording.save')} onSubmit={save} beside={cancel} draft={draft}>
       <p class="hint">{t('wording.about')}</p>
       {parts.map((part) => (
-        <Field key={part} label={t(`wording.${part}`)}>
-          <textarea
-            dir="auto"
-            rows={part === 'opening' ? 5 : 3}
-            value={wording[part]}
-            onInput={(event) => draft.change({ [part]: event.currentTarget.value })}
-          />
-        </Field>
+        <WordingField
+          key={part}
+          part={part}
+          value={wording[part]}
+          onChange={(text) => draft.change({ [part]: text })}
+        />
       ))}
     </Form>
   )

@@ -14,7 +14,11 @@ const load = (): Promise<typeof part> => loadPart<typeof part>('teller', hooks)
  * A teller's state in a vote. The key is `named` if the record lists it as theirs, and `unnamed` if not, in which case
  * somebody could have replaced it. `signed` tracks countersigned papers, if the vote has them.
  */
-export type TellerStanding = { key: 'named' | 'unnamed' | 'none'; signed: Countersigner | null }
+export type TellerStanding = {
+  key: 'named' | 'unnamed' | 'none'
+  signed: Countersigner | null
+  t: typeof part.tellerTexts
+}
 
 /**
  * Performs a teller's duties in a sealed vote: creates keys while papers are issued, countersigns papers if required,
@@ -22,7 +26,8 @@ export type TellerStanding = { key: 'named' | 'unnamed' | 'none'; signed: Counte
  */
 export function useTeller(state: State, poll: Poll): TellerStanding | null {
   const { vault, client } = hooks.useTools()
-  const [keys, know] = useState<TellerKeys | null | undefined>()
+  const [found, know] = useState<{ keys: TellerKeys | null; t: TellerStanding['t'] }>()
+  const keys = found?.keys
   const { id, phase, tellers = [], signers } = poll
   const you = state.you?.id ?? -1
   const own = tellers.find(({ member }) => member === you)
@@ -34,10 +39,13 @@ export function useTeller(state: State, poll: Poll): TellerStanding | null {
     if (!isTeller) return
     // A countersigning teller has one key for the whole vote, even if it is in another browser.
     const mayMake = phase === 'papers' && !(signers && own)
-    void load().then(async ({ tellerKeysOf, makeTellerKeys }) =>
-      know(
-        tellerKeysOf(vault, id) ?? (mayMake ? await makeTellerKeys(vault, id, signers !== undefined) : null),
-      ),
+    void load().then(async ({ tellerKeysOf, makeTellerKeys, tellerTexts }) =>
+      know({
+        keys:
+          tellerKeysOf(vault, id) ??
+          (mayMake ? await makeTellerKeys(vault, id, signers !== undefined) : null),
+        t: tellerTexts,
+      }),
     )
   }, [id, isTeller])
   useEffect(() => {
@@ -49,8 +57,8 @@ export function useTeller(state: State, poll: Poll): TellerStanding | null {
   }, [keys, isGiven, phase])
   const isNamed = useNamed(state, poll, isGiven ? keys : null)
   const signed = useCountersigner(state, poll, isNamed && keys ? keys : null)
-  if (!isTeller || keys === undefined) return null
-  return { key: keys === null ? 'none' : isNamed ? 'named' : 'unnamed', signed }
+  if (!isTeller || !found) return null
+  return { key: keys === null ? 'none' : isNamed ? 'named' : 'unnamed', signed, t: found.t }
 }
 
 /** Whether the record, which is the same for everybody, names these keys. */

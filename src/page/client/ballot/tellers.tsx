@@ -29,29 +29,31 @@ export function useTellerNotes(
 ): { notes: JSX.Element | null; alarm: JSX.Element | null } {
   const standing = useTeller(state, poll)
   if (!poll.tellers) return { notes: null, alarm: null }
-  const { key, signed } = standing ?? {}
-  const awaited = awaitedSentence(poll)
+  const sentence = awaitedSentence(poll)
+  const awaited = sentence === null ? null : <p class="hint">{sentence}</p>
+  if (!standing) return { notes: awaited, alarm: null }
+  const { key, signed, t: ofTeller } = standing
   // While papers are given out, the line that names the key may still be on its way.
   const isUnnamed = key === 'unnamed' && poll.phase !== 'papers'
   return {
     alarm: (
       <>
-        {signed && signed.twice !== null && <Alarm text={t('teller.twice', { name: signed.twice })} />}
-        {isUnnamed && <Alarm text={t('teller.unnamed')} />}
+        {signed && signed.twice !== null && <Alarm text={ofTeller('twice', { name: signed.twice })} />}
+        {isUnnamed && <Alarm text={ofTeller('unnamed')} />}
       </>
     ),
     notes: (
       <>
-        {awaited !== null && <p class="hint">{awaited}</p>}
-        {key && !isUnnamed && (
+        {awaited}
+        {!isUnnamed && (
           <p class="step-text" role="status">
-            {t(key === 'named' && poll.phase === 'closed' ? 'teller.opening' : `teller.${key}`)}
+            {ofTeller(key === 'named' && poll.phase === 'closed' ? 'opening' : key)}
           </p>
         )}
         {signed && (
           <details>
-            <summary>{t('teller.signed', { n: signed.names.length })}</summary>
-            <p class="hint">{t('teller.signedMore')}</p>
+            <summary>{ofTeller('signed', { n: signed.names.length })}</summary>
+            <p class="hint">{ofTeller('signedMore')}</p>
             <p dir="auto">{t.list(signed.names)}</p>
           </details>
         )}

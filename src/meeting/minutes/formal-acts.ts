@@ -4,7 +4,7 @@ import type { DuringItem, MinutesFacts, MinutesItem, TermOfOffice } from './fact
 
 /** A line of the record. `item` is a label. All times here are in milliseconds. */
 export type Milestone = Readonly<{
-  code: 'itemBegun' | 'itemClosed' | 'itemLeft' | 'convened' | 'finished'
+  code: 'itemBegun' | 'itemClosed' | 'itemLeft' | 'convened'
   item: string | null
   at: number
 }>
@@ -43,25 +43,18 @@ function isUnused({ opened, polls }: Course, { from, to, isQuiet }: TimedTerm): 
   return !polls.some((poll) => poll.opened <= to && (poll.ended ?? Infinity) >= from)
 }
 
-/** Finishing closes the item itself. The lines of one commit are microseconds apart. */
-function withoutLastClosing(course: Course, finish: Milestone): Course {
-  const isOwn = ({ code, at }: Milestone): boolean =>
-    code === 'itemClosed' && at <= finish.at && finish.at - at < 1
-  return { ...course, milestones: course.milestones.filter((one) => !isOwn(one)) }
-}
-
-/** In typing up, the times are those of the typing, and so place nothing. */
+/**
+ * In typing up, the times are those of the typing, and so place nothing. `isClosing`: the meeting is being finished,
+ * and the record does not yet have the line that closes its item.
+ */
 export function placeFormalActs(
   course: Course,
-  { items, finished, typedUp }: Pick<MinutesFacts, 'items' | 'finished' | 'typedUp'>,
+  { items, typedUp, isClosing }: Pick<MinutesFacts, 'items' | 'typedUp'> & { isClosing: boolean },
 ): Required<Pick<MinutesFacts, 'offices'>> & Pick<MinutesFacts, 'convenedDuring' | 'finishedDuring'> {
   const placed = typedUp ? [] : items
-  const last = (code: Milestone['code']): Milestone | undefined =>
-    course.milestones.findLast((one) => one.code === code)
-  const statement = last('convened')
-  const finish = finished === null ? undefined : last('finished')
+  const statement = course.milestones.findLast(({ code }) => code === 'convened')
   const convenedDuring = statement && duringAt(course, placed, statement.at)
-  const finishedDuring = finish && duringAt(withoutLastClosing(course, finish), placed, finish.at)
+  const finishedDuring = isClosing && duringAt(course, placed, Infinity)
   const offices = course.terms.map((timed): TermOfOffice => {
     const during = duringAt(course, placed, timed.from)
     return { ...timed.term, ...(during && { during }), ...(isUnused(course, timed) && { isUnused: true }) }

@@ -3,7 +3,7 @@ import { withoutDirectionsIn } from '../../hub/text.ts'
 import type { Course, Milestone } from '../minutes/formal-acts.ts'
 import { moment } from './record.ts'
 
-const milestones: Milestone['code'][] = ['itemBegun', 'itemClosed', 'itemLeft', 'convened', 'finished']
+const milestones: Milestone['code'][] = ['itemBegun', 'itemClosed', 'itemLeft', 'convened']
 
 /** The lines that tell of no business: who comes, goes or gets a role, and what the server writes by itself. */
 const quietLines = [

@@ -75,7 +75,8 @@ const keepClosingFacts = threaded(
   'keepClosingFacts',
   async (tx: TransactionSql, meeting: number): Promise<SystemLine[]> => {
     const found = await readHead(tx, meeting)
-    const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
+    const facts =
+      found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null, isClosing: true }))
     if (!facts) return []
     const { whole } = await sendLongText(tx, JSON.stringify(facts))
     await tx`update plenum.assembly set closing = ${whole} where meeting_id = ${meeting}`

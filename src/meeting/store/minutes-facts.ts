@@ -444,8 +444,12 @@ function judgementsOn(
 }
 
 /** Reads the data for an assembly's minutes; null if the meeting has no rules or was never opened. */
-export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promise<MinutesFacts | null> {
-  const { meeting: id, name, scheduled, timezone, opened, finished } = head
+export async function readFacts(
+  sql: ISql,
+  read: Retry,
+  head: RecordHead & { isClosing?: true },
+): Promise<MinutesFacts | null> {
+  const { meeting: id, name, scheduled, timezone, opened, finished, isClosing = false } = head
   if (opened === null) return null
   // Read first, so that the sealed record tells of no poll that is missing here.
   const seals = await read(() => sealsOf(sql, id))
@@ -492,7 +496,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   const details = await read(() => readDetails(sql, id))
   const course = await read(() => readCourse(sql, id, opened))
-  const formalActs = placeFormalActs(course, { ...details, items: people.items, finished })
+  const formalActs = placeFormalActs(course, { ...details, items: people.items, isClosing })
   const facts: MinutesFacts = {
     // Older verifiers would count those who had gone, and call the result wrong.
     format: polls.some(({ decision }) => decision?.outcome?.attendance)

@@ -21,7 +21,7 @@ export const isByHand = ({ mode, manner, election }: Held): boolean =>
 /** Where hands were raised or the ballot offered to abstain, a vote for nobody is an abstention, and no blank paper. */
 export const isBlankAbstention = (result?: (Held & { outcome?: Outcome | null }) | null): boolean =>
   (result?.outcome?.hall !== undefined && isByHand(result)) ||
-  isOnOneName(result?.election, result?.outcome?.tally.length ?? 0)
+  isOnOneName(result?.election, result?.outcome?.election?.counts.length ?? 0)
 
 /** The parts of an outcome, in the order in which they are shown; none unless it has several, and shows them. */
 export function partsIn(

@@ -191,7 +191,9 @@ export function entriesOf(facts: MinutesFacts, votes: readonly Vote[]): Entry[] 
       ...events.slice(end).flatMap(({ entries }) => entries),
       ...notesBetween(item),
     ]
-    if (facts.finishedDuring?.item === item.id)
+    // The head has the time of the close, so an item with business of its own needs no such sentence.
+    const isFormal = children.length === 0 && !votesOn.has(item) && item.kind === 'other'
+    if (isFormal && facts.finishedDuring?.item === item.id)
       rest.push({ type: 'formalAct', item, act: { type: 'finished' } })
     if (item.isTask && !votesOn.has(item)) return [{ type: 'task', item }, ...debate, ...rest]
     const final = debate.findLastIndex(

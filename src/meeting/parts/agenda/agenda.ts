@@ -67,7 +67,7 @@ import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
 import { lackOf } from '../../voting/verdict.ts'
 import { withoutDirectionsIn } from '../../../hub/text.ts'
-import { closeDemands } from '../declared/closing.ts'
+import { closeDemands } from './closing-demands.ts'
 import { editOf } from './terms-acts.ts'
 
 const notOpen = refuse('notOpen')

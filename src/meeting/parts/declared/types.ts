@@ -1,6 +1,5 @@
 import type { Declaration, Purpose } from '../../voting/data.ts'
 import type { MemberId } from '../../model/member.ts'
-import type { Count } from '../agenda/types.ts'
 
 /** What a question is about. */
 export type QuestionSubject = {
@@ -25,12 +24,20 @@ export type CountDemand = { member: MemberId | null; name: string }
 /** Who had no vote on a declaration, and the class that alone had one. */
 type DemandRight = { barred: MemberId[]; only: MemberId[] | null }
 
+/** `winner` and `elected` are indexes of the answers. */
+type CountedQuestion = {
+  carried: boolean | null
+  winner: number | null
+  elected: readonly number[] | null
+  lacks: 'quorum' | 'turnout' | null
+}
+
 /** A question that has ended, with a result or without. */
 export type EndedQuestion = QuestionSubject & {
   poll: number
   hasQuorum: boolean
   /** Null if it has no result. */
-  counted: (Pick<Count, 'carried' | 'winner' | 'elected'> & { lacks: Required<Count>['lacks'] | null }) | null
+  counted: CountedQuestion | null
   /** It was annulled as a slip in typing up, so the meeting never held it. */
   isMistyped: boolean
   /** Null unless it was declared, and a count can still be demanded. */

@@ -1,11 +1,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
-import type { Wording } from '../../../hub/wording.ts'
 import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { t } from './invitations/texts.ts'
-import { saveWording, WordingField } from './invitations/wording.tsx'
+import { saveWording, type Wording, WordingField } from './invitations/wording.tsx'
 import { redatedText } from './redated-text.ts'
 
 type MovedWording = Readonly<{ fields: JSX.Element | null; save: () => Promise<void> }>
@@ -23,9 +22,10 @@ export function useMovedWording(
 ): MovedWording {
   const [typed, type] = useState<Partial<Wording>>({})
   const path = `/meetings/${meeting?.id ?? 0}/invitations` as const
-  const { data: stored, fault } = useLoaded(`wording ${path}`, async () =>
-    meeting?.state === 'pending' ? (await call('GET', path)).wording : null,
+  const { data, fault } = useLoaded(`wording ${path}`, async () =>
+    meeting?.state === 'pending' ? await call('GET', path) : { wording: null },
   )
+  const stored = data?.wording
   const isMoved = meeting !== null && (when !== meeting.when || place !== meeting.place)
   const shown = parts.filter((part) => stored?.[part])
   if (!isMoved || !stored || shown.length === 0)

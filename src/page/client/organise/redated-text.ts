@@ -33,7 +33,7 @@ export function redatedText(text: string, formerWhen: string, when: string, lang
   const [was, is] = [spellingsOf(former, language), spellingsOf(next, language)]
   const weekday = `(?:${weekdayOf(former, language)}(,?\\s(?:\\p{L}{2,3}\\s)?))?`
   // The same day of another year is another day.
-  const day = `(?<!\\d)(${was.map(literal).join('|')})(?!\\d|\\p{L}|(?:,| de)? \\d{4})`
+  const day = `(?<!\\d)(${was.map(literal).join('|')})(?!\\d|\\p{L}|(?:,| de)? \\d{4}(?!-))`
   return text.replace(new RegExp(weekday + day, 'gu'), (_, between: string | undefined, found: string) => {
     const lead = between === undefined ? '' : weekdayOf(next, language) + between
     return lead + (is[was.indexOf(found.replace(/\s/g, ' '))] ?? found)

@@ -9,7 +9,6 @@ import { putAs } from '../ballot/words.ts'
 import { hasLostToRival, isLeftUndecided, type Item } from '../live/assembly/items.ts'
 import type { State } from '../live/state.ts'
 import { t } from './texts.ts'
-import type { SideVotesData } from '../../../meeting/parts/declared/data.ts'
 
 export type ShownOutcome = Readonly<{
   /** Such as "Resolved". */
@@ -55,7 +54,7 @@ export const isReworded = (item: Item, { words }: ShownOutcome): boolean =>
 export type ShownDecision = ShownOutcome & Readonly<{ item: Item; name: string }>
 
 /** A question that decides no item is shown like an item without a number. No item has a negative id. */
-const asItem = ({ poll, question, outcome }: SideVotesData[number]): Item => ({
+const asItem = ({ poll, question, outcome }: Required<State>['sidevotes'][number]): Item => ({
   id: -poll,
   label: '',
   kind: 'other',

@@ -404,7 +404,7 @@ function withOffices(state: State, heading: Item, actions: Actions): Actions {
   if (offices.length === 0) return actions
   const ticked = [...unopposedOffices(state, heading)].filter(([{ id }]) => !state.unticked?.includes(id))
   const isOver = actions.main.says === 'wait.candidate'
-  const [main = actions.main, ...later] = [
+  const [main, ...later] = [
     ...accepting(unaskedWinners(offices)),
     ...offices
       .filter(hasDeclinedSeat)

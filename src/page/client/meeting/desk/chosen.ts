@@ -32,6 +32,25 @@ function unstartedOn(state: State, item: Item): Chosen {
   )
 }
 
+/**
+ * Forgets a choice that a vote has taken up, or it would hold again once its term is edited back to what it was.
+ * Returns the same object if there is none.
+ */
+export function withoutStarted(
+  state: State,
+  unstarted: UnstartedChoices | undefined,
+): UnstartedChoices | undefined {
+  return state.agenda.reduce((all, { id }) => {
+    const [kept, next] = [all?.[id], state.nextTerms?.[id]]
+    if (!kept || !next) return all
+    const chosen = onlyTerms(
+      kept.chosen,
+      (name) => !isAlike(kept.chosen[name], next[name]) || isAlike(kept.base[name], next[name]),
+    )
+    return isAlike(chosen, kept.chosen) ? all : { ...all, [id]: { ...kept, chosen } }
+  }, unstarted)
+}
+
 function withChoicesAbove(state: State, item: Item, terms: Draft): Draft {
   const above = isProposal(item) ? ancestorsOf(state.agenda, item) : []
   return above.reduce(

@@ -4,7 +4,7 @@ import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
 import { type Local, localNow, preparedFor } from './phase.ts'
-import { unstartedAfter } from './chosen.ts'
+import { unstartedAfter, withoutStarted } from './chosen.ts'
 import { typedAtDesk } from './typed.ts'
 import { useUnrecorded } from './unrecorded.tsx'
 import { useDeskValue } from '../../forms/unsaved/meeting-drafts.ts'
@@ -26,13 +26,20 @@ export function useLocal(state: State, first: Local): KeptLocal {
   const { notice, rescue } = useUnrecorded(state, overtaken, markRescued)
   const lastAt = useRef(local.at)
   useLayoutEffect(() => {
+    const unstarted = withoutStarted(state, kept.unstarted)
     if (kept.at !== local.at && kept.at === lastAt.current) {
       rescue(overtaken)
       // The meeting can return to that moment, but the desk has left the place where it was then.
-      keep({ ...kept, picked: null, isEnding: false, ...(overtaken.length > 0 && { isRescued: true }) })
-    }
+      keep({
+        ...kept,
+        unstarted,
+        picked: null,
+        isEnding: false,
+        ...(overtaken.length > 0 && { isRescued: true }),
+      })
+    } else if (unstarted !== kept.unstarted) keep({ ...kept, unstarted })
     lastAt.current = local.at
-  }, [local.at])
+  }, [local.at, state.nextTerms])
   function change(changes: Partial<Local>): void {
     const next = { ...local, ...changes, isRescued: false }
     rescue(overtaken)

@@ -9,8 +9,9 @@ import { t } from './texts.ts'
 import { saveChanges } from '../save-changes.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { useOwnDrafts } from '../drafts.ts'
-import type { Wording } from '../../../../hub/wording.ts'
 import type { InvitationsPath } from '../routes.ts'
+
+export type Wording = ListProps['list']['wording']
 
 const parts = ['opening', 'closing', 'signature'] as const
 

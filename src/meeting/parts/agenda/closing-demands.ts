@@ -3,10 +3,9 @@
 import type { Assembly } from '../../model/assembly.ts'
 import type { Change } from '../../model/change.ts'
 import { changeIn } from '../../model/part.ts'
-import { itemOf } from '../agenda/items.ts'
-import { ancestorsOf } from '../agenda/tree.ts'
-import type { Item } from '../agenda/types.ts'
-import type { EndedQuestion } from './types.ts'
+import { itemOf } from './items.ts'
+import { ancestorsOf } from './tree.ts'
+import type { Item } from './types.ts'
 
 /**
  * Ends it as `next` begins; null if that ends none. Several offices can be declared at once, so a count of one can be
@@ -14,7 +13,7 @@ import type { EndedQuestion } from './types.ts'
  */
 export function closeDemands({ parts: { agenda, declared } }: Assembly, next: Item): Change | null {
   const mainItem = ancestorsOf(agenda, next).at(-1) ?? next
-  const isOfficeBelow = ({ item, kind, bloc }: EndedQuestion): boolean =>
+  const isOfficeBelow = ({ item, kind, bloc }: (typeof declared)[number]): boolean =>
     (kind === 'election' || bloc !== null) &&
     ancestorsOf(agenda, itemOf(agenda, item)).at(-1)?.id === mainItem.id
   const open = declared.filter(({ openTo }) => openTo)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileOf } from '../../../test/support/lists.ts'
 import { planImport } from '../members/match.ts'
-import { changeColumn, chooseRole, chooseValue } from './choosing.ts'
+import { changeColumn, chooseRole, chooseValue, withSharedAnswer } from './choosing.ts'
 import { countQuestions } from './columns.ts'
 import { withKnownRows } from './known-rows.ts'
 import { readList } from './list.ts'
@@ -168,6 +168,21 @@ for (const name of ['wild-apricot', 'clubexpress', 'civicrm-wide', 'clubdesk'])
     assert.ok(countQuestions(columns) <= 5, exported(name).doubts().join())
     assert.ok(columns.some(({ role, doubt }) => role === 'status' && doubt))
   })
+
+test('putting one of several columns to use answers the question that they share', () => {
+  const sheet = sheetOfText(
+    'Name,Kind,Team,Region\nAda Berg,A,Red,North\nBo Dahl,B,Blue,South\nCy Ek,A,Red,North\nDi Falk,B,Blue,South',
+  )
+  const first = recallSetup(sheet, [])
+  const columnsIn = ({ layout, choices }) => readList(sheet, layout, choices, today).columns
+  const openAfter = (role: Role) =>
+    columnsIn(withSharedAnswer(chooseRole(first, 1, role), columnsIn(first))).flatMap(({ heading, doubt }) =>
+      doubt ? heading : [],
+    )
+  assert.equal(countQuestions(columnsIn(first)), 1)
+  assert.deepEqual(openAfter('status'), ['Kind'], 'only its own values are still asked about')
+  assert.deepEqual(openAfter('town'), ['Team', 'Region'])
+})
 
 test('a date is in doubt exactly if its column can be read in two ways', () => {
   const isInDoubt = (...cells: string[]) =>

@@ -85,7 +85,7 @@ testRows('what is withheld or hidden shows in no part of a result', shownOutcome
 ])
 
 testRows(
-  'a blank is an abstention where hands are counted',
+  'a blank is an abstention where hands are counted, and on a ballot with yes or no to one name',
   (more) => isBlankAbstention({ outcome: { hall: {} }, ...more }),
   [
     [{}, true],
@@ -94,6 +94,9 @@ testRows(
     [{ mode: 'secret' }, false],
     [{ election: { method: 'meek' } }, false],
     [{ outcome: null }, false],
+    [{ election: { method: 'each' }, outcome: { election: { counts: [{}] } } }, true],
+    [{ election: { method: 'each' }, outcome: { election: { counts: [{}, {}] } } }, false],
+    [{ election: { method: 'limited' }, outcome: { election: { counts: [{}] } } }, false],
   ],
 )
 

@@ -42,7 +42,7 @@ test('what was chosen for an item stays chosen', async (t) => {
     await put({ kind: 'motion', purpose: 'side', question: 'A break?', mode: 'hidden' })
     await chair(cancel, { type: 'amend', item: 1, text: 'The rent is 310.' })
     const passed = { secrecy: { mode: 'secret' }, barred: [barred] }
-    const own = { ...passed, class: null, majority }
+    const own = { ...passed, class: null, majority, minutes: 5 }
     assert.deepEqual(await next(), { 1: { ...own, question: 'The rent?' }, 3: passed })
     assert.deepEqual(
       Array.from(await sql`select draft from plenum.item where meeting_id = ${meeting.id} and id = 1`),
@@ -59,6 +59,8 @@ test('what was chosen for an item stays chosen', async (t) => {
     assert.deepEqual(await next(), { 1: own, 3: { barred: [barred] } })
     await chair({ type: 'item', item: 1, draft: { question: '', majority: 'ordinary' } })
     await chair({ type: 'item', item: 1, draft: null })
+    assert.deepEqual((await next())[1], { ...passed, class: null, minutes: 5 })
+    await chair({ type: 'item', item: 1, draft: null, edited: ['minutes'] })
     assert.deepEqual((await next())[1], { ...passed, class: null })
     await chair({ type: 'finish' })
     const acts = (await get('minutes.json')).facts.items.flatMap(({ acts = [] }) => acts)

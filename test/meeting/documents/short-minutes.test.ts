@@ -159,7 +159,10 @@ test('a chair who hands over keeps her first term, a member who steps out is nam
   const { short, extract, vote } = await meeting.finish()
 
   assert.match(short, /Chair: Ada \(.*\), Bo \(.*\), Ada \(.*–end\)/)
-  assert.match(flat(short), /3 for, 2 against 1\.2 Account .* 4 for, 0 against Not present for this: Dag\./)
+  assert.match(
+    flat(short),
+    /3 for, 2 against Bo took the chair\. 1\.2 Account .* 4 for, 0 against Not present for this: Dag\./,
+  )
   const forBank = flat(await extract('Account'))
   assert.match(forBank, /1 Motions 1\.2 Account Resolved: Dag may sign\./)
   assert.doesNotMatch(forBank, /quarrel|rent rises/)

@@ -12,13 +12,16 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
   const meeting = await RealMeeting.found(t, 4, 'Olga')
   const { club, ids } = meeting
   await club.ok('PUT', '/board', { members: [ids.Ada, ids.Bo] })
-  async function hold(title: string, subject: string, plan = {}) {
+  async function hold(title: string, subject: string, plan = {}, papers: string[] = []) {
     await meeting.call([motion(subject, `We buy a ${subject}.`)], {}, { title, ...plan })
+    const [{ id }] = await club.db.sql`select max(id) id from membership_meeting`
+    for (const name of papers)
+      await club.ok('POST', `/meetings/${id}/papers?name=${name}`, Buffer.from(`%PDF-1.4 ${name}`))
     await meeting.open('Ada', 'Bo')
     await meeting.hands(subject, [2, 0, 0])
     return (await meeting.finish()).vote
   }
-  const first = await hold('AGM: Å/Ö', 'boat')
+  const first = await hold('AGM: Å/Ö', 'boat', {}, ['budget.pdf', 'Budget.PDF', '../plan.pdf'])
   const second = await hold('AGM: Å/Ö', 'shed')
   await hold('Committee', 'kettle', { group: 1 })
   const held = await makeLongVote(club, {
@@ -47,7 +50,14 @@ test('one download has a body’s minutes of some years', { skip: noChromium }, 
   assert.ok(`Committee ${day} minutes.docx` in (await download()))
   await pick(page.getByLabel('Meetings and votes of'), 'All members')
   const general = await download()
-  assert.deepEqual(Object.keys(general), ['decisions.csv', `${one} minutes.docx`, `${other} minutes.docx`])
+  const papers = ['budget', 'Budget (2)', 'plan'].map((name) => `${one} papers/${name}.pdf`)
+  assert.deepEqual(Object.keys(general), [
+    'decisions.csv',
+    `${one} minutes.docx`,
+    ...papers,
+    `${other} minutes.docx`,
+  ])
+  assert.equal(strFromU8(general[papers[0]]), '%PDF-1.4 budget.pdf')
   assert.match(strFromU8(unzipSync(general[`${other} minutes.docx`])['word/document.xml']), /We buy a shed/)
   assert.match(strFromU8(general['decisions.csv']), /boat[^]*shed/)
   assert.doesNotMatch(strFromU8(general['decisions.csv']), /kettle|Secret plan/)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { testRows } from '../../../../../test/support/rows.ts'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import { noDetails } from '../../../../meeting/parts/details/data.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
@@ -13,6 +14,8 @@ const stateWith = ({ rules = {}, onPaper = 0, online = [1], ...census } = {}) =>
   assembly: { entitled: 20, present: 10, forecast: false, ...census, rules: { ...usualRules, ...rules } },
   hall: { hall: { checkedIn: onPaper, onPaper } },
   details: noDetails,
+  agenda: [],
+  results: [],
 })
 const wayOf = ({ manner, mode }) => manner ?? mode
 
@@ -75,22 +78,56 @@ test('an election stays secret if fewer than five have come, and the chair is wa
   assert.ok(hasFewDevices(prepared(), stateWith(fromHome)))
 })
 
-test('after a contested show of hands, the next office under that heading is by hands too', () => {
-  function wayAfter(last = {}, parent = 5, draft = null) {
-    const item = itemWith({ id: 7, parent, draft })
-    const result = prepared({ item: 6, manner: 'hands', answers: ['Cy', 'Di'], outcome: {}, ...last })
-    const state = { ...stateWith({ onPaper: 10 }), result, agenda: [itemWith({ id: 6, parent }), item] }
-    return wayOf(proposedTerms(termsOf(item, state), item, state))
+const byHands = { mode: 'hidden', manner: 'hands' }
+const unopposed = { answers: ['Cy'], election: { method: 'each', seats: 1 } }
+
+/** The way of the last office under a heading, after these counts of the offices before it. */
+function wayAfter(
+  counts,
+  names,
+  { draft = null, heading = null, earlier = null, parent = 1, ...setting } = {},
+) {
+  const results = counts.map((one, n) =>
+    prepared({ item: n + 2, answers: ['Cy', 'Di'], outcome: {}, ...one }),
+  )
+  const item = itemWith({ id: 9, parent, draft, candidates: names.map((name) => ({ name, stands: true })) })
+  const before = results.map((one) =>
+    itemWith({ id: one.item, parent: 1, draft: earlier, voted: !one.annulled }),
+  )
+  const state = {
+    ...stateWith(setting),
+    results,
+    agenda: [itemWith({ id: 1, draft: heading }), ...before, item],
   }
-  assert.equal(wayAfter(), 'hands')
-  for (const last of [
-    { answers: ['Cy'] },
-    { outcome: null },
-    { annulled: {} },
-    { election: undefined },
-    { item: 1 },
-  ])
-    assert.equal(wayAfter(last), 'paper')
-  assert.equal(wayAfter({}, null), 'paper')
-  assert.equal(wayAfter({}, 5, prepared({ mode: 'secret' })), 'secret')
-})
+  return wayOf(proposedTerms(termsOf(item, state), item, state))
+}
+const [one, two] = [['Ada'], ['Ada', 'Ben']]
+
+testRows('the way that the chair chose for an office is proposed for the next under its item', wayAfter, [
+  [[{ mode: 'named' }], two, 'named'],
+  [[{ mode: 'hidden' }], one, 'hidden'],
+  [[byHands], two, 'hands'],
+  [[{ mode: 'hidden', manner: 'paper' }], two, 'paper'],
+  [[{ mode: 'named', ...unopposed }], one, 'named'],
+  [[{ mode: 'named' }, { mode: 'secret', ...unopposed }], two, 'secret'],
+  [[byHands, { manner: 'declared', declared: {}, ...unopposed }], two, 'hands'],
+  [[byHands], two, { parent: null }, 'secret'],
+  [[{ ...byHands, election: undefined }], two, 'secret'],
+])
+
+testRows(
+  'an open vote never reaches a contested office from an unopposed one, or one that is prepared as secret',
+  wayAfter,
+  [
+    [[{ mode: 'named', ...unopposed }], two, 'secret'],
+    [[{ ...byHands, ...unopposed }], two, 'secret'],
+    [[{ mode: 'named', ...unopposed }], [], 'secret'],
+    [[{ mode: 'hidden' }, { mode: 'named', ...unopposed }], two, 'hidden'],
+    [[{ mode: 'named' }], one, { draft: prepared({ mode: 'secret' }) }, 'secret'],
+    [[{ mode: 'named' }], one, { draft: prepared({ mode: 'named', manner: 'paper' }) }, 'paper'],
+    [[{ mode: 'named' }], one, { heading: prepared({ mode: 'secret' }) }, 'secret'],
+    [[{ mode: 'named' }], two, { earlier: prepared({ mode: 'named' }) }, 'secret'],
+    [[{ mode: 'named', outcome: null }], two, 'secret'],
+    [[{ mode: 'named', annulled: {} }], two, 'secret'],
+  ],
+)

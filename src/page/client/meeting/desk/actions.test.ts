@@ -244,10 +244,9 @@ test('a secretary can lead through the agenda, but starts and ends no vote', () 
   assert.deepEqual(offered({ poll: { id: 7 } as Poll }), [])
 })
 
-test('no motion is counted before the chair has chosen its majority, whatever its title or its draft says', () => {
+test('no motion is counted before the chair has chosen its majority, unless a special one is stored', () => {
   const titles = ['New fees', 'Bylaws amendment', 'Auflösung des Vereins'].map((title) => ({ title }))
-  const drafts = ['ordinary', 'statutes'].map((majority) => ({ draft: { majority } }))
-  for (const more of [...titles, ...drafts]) {
+  for (const more of [...titles, { draft: { majority: 'ordinary' } }]) {
     const state = stateOf([motion({ state: 'now', ...more })])
     const { main } = actionsOf(state, phaseOf(state, { at: momentOf(state), ...desk(state).main.set }))
     assert.deepEqual([main.asksMajority, main.give], [true, undefined])
@@ -256,6 +255,23 @@ test('no motion is counted before the chair has chosen its majority, whatever it
       assert.deepEqual([sent.majority, sent.isMajorityChosen], [majority, true])
     }
   }
+})
+
+test('a special majority that is stored on a motion or its heading is selected, and one from another motion is not', () => {
+  const draft = { majority: 'statutes' }
+  function selected(...above: Item[]) {
+    const state = stateOf([
+      ...above,
+      item(2, { kind: 'motion', state: 'now', parent: above[0]?.id ?? null, relation: 'independent', draft }),
+    ])
+    return desk(state).main.set.review.majority
+  }
+  assert.equal(selected(), 'statutes')
+  assert.equal(selected(item(1, { draft })), 'statutes')
+  assert.equal(selected(motion()), 'statutes')
+  assert.equal(selected(motion({ draft })), undefined)
+  const sent = pollIn(desk(stateOf([motion({ state: 'now', draft })]), 1).give)
+  assert.deepEqual([sent.majority, sent.isMajorityChosen], ['statutes', true])
 })
 
 test('no vote starts while the motion’s amended text is on its way', () => {

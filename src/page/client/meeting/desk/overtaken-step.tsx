@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { asWorded } from '../../../../meeting/parts/agenda/standing/amended.ts'
 import { onSameParagraph } from '../../../../meeting/parts/agenda/standing/same-paragraph.ts'
-import { carriedAmendments } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { besideCarried, carriedAmendments } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import type { State } from '../../live/state.ts'
@@ -21,7 +21,8 @@ export function OvertakenStep({ state, onChange, ...phase }: OvertakenProps): JS
   const carried = item.numbers ? onSameParagraph(all, item) : all
   function write(place: number, typed: string): void {
     const edited = fields.map((words, n) => (n === place ? typed : words))
-    onChange({ rewording: { present, fields: edited, text: asWorded(present, item, edited) } })
+    const worded = asWorded(present, besideCarried(state.agenda, motion, item), edited)
+    onChange({ rewording: { present, fields: edited, text: worded } })
   }
   return (
     <>

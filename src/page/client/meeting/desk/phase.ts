@@ -109,14 +109,14 @@ function amendedOf({ agenda }: State, item: Item, wording: string | undefined): 
   return { type: 'amended', item, text: wording ?? text, toWord }
 }
 
-function overtakenOf({ agenda }: State, amendment: Item, rewording: Local['rewording']): Phase | null {
-  const motion = itemWith(agenda, amendedMotion(amendment))
-  if (!motion || motion.voted || amendment.voted) return null
-  const item = besideCarried(agenda, motion, amendment)
+function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording']): Phase | null {
+  const motion = itemWith(agenda, amendedMotion(item))
+  if (!motion || motion.voted || item.voted) return null
+  const amendment = besideCarried(agenda, motion, item)
   const present = presentText(agenda, motion)
-  if (!isOvertaken(present, item)) return null
-  const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, item)
-  return { type: 'overtaken', item, motion, present, fields, text: asWorded(present, item, fields) }
+  if (!isOvertaken(present, amendment)) return null
+  const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, amendment)
+  return { type: 'overtaken', item, motion, present, fields, text: asWorded(present, amendment, fields) }
 }
 
 /** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */

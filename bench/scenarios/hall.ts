@@ -26,8 +26,8 @@ type Way = { nextLink: () => string; hasButton?: true }
  */
 const watchBallot = `new MutationObserver(() => {
   const hasPaper = document.querySelector('#page')?.textContent.includes('Your ballot paper is ready')
-  if (hasPaper || document.querySelector('input[type=radio]')) window.shownAt ??= performance.now()
-}).observe(document, { childList: true, subtree: true })`
+  if (hasPaper || document.querySelector('input[type=radio]')) document.body.dataset.shownAt ??= performance.now()
+}).observe(document, { childList: true, characterData: true, subtree: true })`
 
 async function waitForBallot(phone: BrowserContext, line: SlowLink, path: string, way: Way): Promise<Wait> {
   const page = await phone.newPage()
@@ -38,9 +38,9 @@ async function waitForBallot(phone: BrowserContext, line: SlowLink, path: string
     before = { ...line }
     await page.locator('button.main').click({ noWaitAfter: true })
   }
-  await page.waitForFunction('window.shownAt', null, { polling: 20, timeout: 30_000 })
+  const shownAt = await page.locator('body[data-shown-at]').getAttribute('data-shown-at', { timeout: 30_000 })
   const [requests, bytes] = [line.requests - before.requests, line.bytesDown - before.bytesDown]
-  const seconds = (await page.evaluate<number>('shownAt')) / 1000
+  const seconds = Number(shownAt) / 1000
   // What the page loads after its ballot belongs into the warm cache.
   await page.waitForLoadState('networkidle')
   await page.close()
@@ -48,14 +48,24 @@ async function waitForBallot(phone: BrowserContext, line: SlowLink, path: string
   return { seconds, requests, kB: bytes / 1000 }
 }
 
-/** A new phone opens a link, and later the same link again. */
+async function dropShortCookies(phone: BrowserContext): Promise<void> {
+  const inAnHour = Date.now() / 1000 + 3600
+  for (const { name, expires } of await phone.cookies())
+    if (expires < inAnHour) await phone.clearCookies({ name })
+}
+
+/** A new phone opens a link, and an hour later the same link again. */
 async function visitTwice(browser: Browser, { plenum }: Association, way: Way, link: Link): Promise<Wait[]> {
   const line = await openSlowLink(plenum.port, link)
   const phone = await browser.newContext({ viewport: smallPhone, locale: 'en-GB' })
   try {
     await phone.addInitScript(watchBallot)
+    // A page waits a random time before it asks for a secret ballot's paper.
+    await phone.addInitScript('Math.random = () => 0')
     const path = way.nextLink()
-    return [await waitForBallot(phone, line, path, way), await waitForBallot(phone, line, path, way)]
+    const first = await waitForBallot(phone, line, path, way)
+    await dropShortCookies(phone)
+    return [first, await waitForBallot(phone, line, path, way)]
   } finally {
     await phone.close()
     line.close()

@@ -32,6 +32,7 @@ import { minutes } from './minutes.ts'
 import { modules } from './modules.ts'
 import { nodes } from './nodes.ts'
 import { nodesHotRoom } from './nodes-hot-room.ts'
+import { offices } from './offices.ts'
 import { papers } from './papers.ts'
 import { phone } from './phone.ts'
 import { postal } from './postal.ts'
@@ -117,6 +118,7 @@ export const onlyNamed: readonly Scenario[] = [
   minutes,
   longAgenda,
   amendments,
+  offices,
   postal,
   modules,
   longVote,

@@ -20,6 +20,7 @@ export type Entry<Audience extends string> = {
  * behind a large vote, or a long change of a document, would otherwise cut off everybody on a slow line.
  */
 const longBytes = 256 * 1024
+const fullWriteBytes = 16 * 1024
 
 /**
  * Collects a room's frames in order and hands each socket its share in one write, at the end of the event-loop turn or of
@@ -110,14 +111,24 @@ export class Broadcaster<Audience extends string> {
     return entry
   }
 
-  /** Frames for single sockets wait only if a broadcast is in their queue. */
   #endTurn(): void {
-    if (this.#rest && hasBroadcast(this.#queue)) this.#rest.whenOver(() => this.flush())
+    this.#scheduled = null
+    if (this.#rest && gainsByWaiting(this.#queue)) this.#rest.whenOver(() => this.flush())
     else this.flush()
   }
 }
 
 const hasBroadcast = (queue: readonly Entry<string>[]): boolean => queue.some(({ to }) => to !== null)
+
+/** Frames for single sockets share no write, and a long write costs by its bytes, as when all vote at once. */
+function gainsByWaiting(queue: readonly Entry<string>[]): boolean {
+  let bytes = 0
+  for (const { v1, stock } of queue) {
+    const frame = v1 ?? stock
+    if (Buffer.isBuffer(frame)) bytes += frame.length
+  }
+  return bytes < fullWriteBytes && hasBroadcast(queue)
+}
 
 /** What an audience gets in a flush; `ends`: the byte offset at which each entry ends. */
 type Share = { bytes: Buffer[]; frames: number; ends: number[] }

@@ -306,6 +306,18 @@ test('an answer that follows no line does not wait for the rest to end', async (
   assert.deepEqual(ann.socket.heard(), ['ack'])
 })
 
+test('a burst that fills a write does not wait for the rest to end', async (t) => {
+  const { publish, bob, wait } = await resting(t)
+  publish(said(12))
+  await turns()
+  const value = 'x'.repeat(20_000)
+  publish({ type: 'set', key: 'a', value })
+  await turns()
+  assert.deepEqual(bob.socket.heard(), ['l12', `a=${value}`])
+  await wait(25)
+  assert.deepEqual(bob.socket.heard(), [])
+})
+
 test('a room that never rests passes each line on in its turn', async (t) => {
   const { publish, bob } = await resting(t, { neverRests: true })
   publish(said(12))

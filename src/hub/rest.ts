@@ -30,8 +30,9 @@ export class Rest {
     }
   }
 
-  /** Calls `pass` when the rest is over, which may be at once. */
+  /** Calls `pass` when the rest is over, which may be at once. It replaces a pass that waits. */
   whenOver(pass: () => void): void {
+    this.cancel()
     const leftMs = this.#endsAt - this.#clock()
     if (leftMs > 0) this.#timer = setTimeout(pass, leftMs)
     else pass()

@@ -52,6 +52,8 @@ suite('a language added by following docs/contributor/translating.md', { skip: n
     await said(page, '21 of 22').waitFor()
     await press(tab(page, 'People'))
     await page.getByRole('searchbox').waitFor()
+    // These come with a part that nothing else waits for.
+    await page.waitForFunction(`'uk/device' in pageTexts`)
 
     const loaded = await page.evaluate<string[]>('Object.keys(pageTexts).sort()')
     const [step] = /Begin with the .*/.exec(await readFile('docs/contributor/translating.md', 'utf8'))
@@ -60,6 +62,7 @@ suite('a language added by following docs/contributor/translating.md', { skip: n
       Array.from(step.matchAll(/`(\w+)`/g), ([, name]) => `uk/${name}`),
     )
     const { body } = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}`)
-    assert.deepEqual(body.match(/\buk\b.{0,13}/g), ['uk:"Українська"'])
+    // The script in the head and the page's own each choose the language.
+    assert.deepEqual(body.match(/\buk\b.{0,13}/g), ['uk:"Українська"', 'uk:"Українська"'])
   })
 })

@@ -38,9 +38,10 @@ test('where signals are denied, the server is not ready, and its stop ends with 
 })
 
 test('no container is given no-new-privileges', async () => {
-  for (const name of await readdir('deploy')) {
+  const entries = await readdir('deploy', { recursive: true, withFileTypes: true })
+  for (const { name, parentPath } of entries.filter((one) => one.isFile())) {
     const option = name.endsWith('.container') ? /no-?new-?privileges/i : /no-new-privileges/
-    assert.doesNotMatch(await readFile(join('deploy', name), 'utf8'), option, name)
+    assert.doesNotMatch(await readFile(join(parentPath, name), 'utf8'), option, name)
   }
 })
 

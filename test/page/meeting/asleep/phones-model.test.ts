@@ -230,8 +230,7 @@ class Evening {
     const { ending, inBox } = await stored()
     const missing = ending ? 0 : this.#votesOf(this.#drawn) - inBox
     this.steps.push(`${missing} missing`)
-    if (missing > 0)
-      await desk.getByText(`${missing === 1 ? 'One ballot is' : `${missing} ballots are`} missing`).waitFor()
+    if (missing > 0) await desk.getByText(`Ballots in the box: ${inBox} of the ${inBox + missing} `).waitFor()
     if (missing === 0 || !isCutShort) {
       await Promise.all(Array.from(this.#drawn, (phone) => this.#do(phone, 'wake')))
       return assert.deepEqual(await result(), { ending: 'voted', tally: this.#tally })

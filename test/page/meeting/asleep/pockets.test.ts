@@ -23,7 +23,7 @@ async function see(desk: Page, name: string, ...controls: Locator[]): Promise<vo
 }
 
 async function boxOpens(desk: Page): Promise<void> {
-  await desk.getByText(/ballots are missing/).waitFor()
+  await desk.getByText(/^Ballots in the box: /).waitFor()
 }
 
 suite('phones in pockets', { skip: noChromium }, async () => {
@@ -78,7 +78,7 @@ suite('phones in pockets', { skip: noChromium }, async () => {
     }
     await boxOpens(desk)
     await vote(phones.slice(0, 8), 'Yes')
-    await see(desk, 'box', desk.getByText('12 ballots are missing'))
+    await see(desk, 'box', desk.getByText('Ballots in the box: 10 of the 22'))
     await vote(phones.slice(8), 'No')
     assert.deepEqual(await hall.result(), { ending: 'voted', tally: [10, 12, 0] })
     await phones[0].does('wake')

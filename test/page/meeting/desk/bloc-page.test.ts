@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { noChromium, picture, servePages, visit } from '../../../support/browser.ts'
-import { atDesk, castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { changeTerms, atDesk, castAll, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
@@ -25,9 +25,10 @@ suite('elections as one question, at the desk', { skip }, async () => {
     const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
     members[0].send({ type: 'stand', item: 1 })
     await goOn(chair, 'Close nominations')
+    await lookAt(chair, 'bloc-unopposed')
+    await changeTerms(chair)
     // The form says what the tick above it says.
     assert.equal(await chair.getByLabel('How a ballot is marked').inputValue(), 'each')
-    await lookAt(chair, 'bloc-unopposed')
     assert.ok(await chair.getByRole('radio', { name: 'Secret ballot' }).isChecked())
     await scrollAndPress(button(chair, 'Elect unopposed'))
     await assertInSight(phone.getByText(`Elected: ${meeting.name(1)}`, { exact: true }))
@@ -38,8 +39,9 @@ suite('elections as one question, at the desk', { skip }, async () => {
     )
 
     await goOn(chair, 'Next: Auditors', 'Close nominations')
-    await press(chair.getByRole('radio', { name: 'En bloc' }))
-    await press(chair.getByRole('radio', { name: 'Open, shown live' }))
+    await changeTerms(chair)
+    await scrollAndPress(chair.getByRole('radio', { name: 'En bloc' }))
+    await scrollAndPress(chair.getByRole('radio', { name: 'Open, shown live' }))
     await lookAt(chair, 'bloc-review')
     const elect = async (question: RegExp): Promise<void> => {
       await goOn(chair, 'Start the vote')
@@ -63,6 +65,7 @@ suite('elections as one question, at the desk', { skip }, async () => {
       phone.getByText(`${meeting.name(0)} annulled this vote: The door was locked`, { exact: true }),
     )
     await picture(phone, 'bloc-annulled')
+    await changeTerms(chair)
     assert.ok(await chair.getByRole('radio', { name: 'En bloc' }).isChecked())
     await chair.getByLabel('Question', { exact: true }).fill('Auditors, once more')
     await elect(/once more/)

@@ -7,7 +7,7 @@ import { button, laptop, press, smallPhone } from '../../../support/in-sight.ts'
 import { tab } from '../../../support/member-page.ts'
 import { give, openAsClerk, putInHall } from '../../../support/officers.ts'
 import { lookAt, radio, scrollAndPress } from '../../../support/preparing.ts'
-import { goOn } from '../../../support/desk-page.ts'
+import { changeTerms, goOn } from '../../../support/desk-page.ts'
 import { until } from '../../../support/until.ts'
 
 suite('the officers’ pages', { skip: noChromium }, async () => {
@@ -62,6 +62,7 @@ suite('the officers’ pages', { skip: noChromium }, async () => {
     )
     await warning.waitFor({ state: 'detached' })
     await goOn(page, 'Close nominations')
+    await changeTerms(page)
     await scrollAndPress(page.getByText(/^A role in this meeting · /))
     for (const role of ['Checking the minutes', 'Counting votes'])
       assert.ok(await page.getByLabel(role).isChecked())

@@ -22,15 +22,15 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
   const give = async (command) => assert.equal(await ask(chair, command), 'done')
   await give({ type: 'rules', rules: { ...houseRules, quorum: null, votingAge: 16 } })
 
-  test('the five steps end once letters are printed, though the chair has used their link before', async (t) => {
+  test('the page opens at the first meeting until letters are printed, though the chair has used their link before', async (t) => {
     const page = await club.visit(t, browser, '', { viewport: laptop })
-    await page.getByText(/in five steps/).waitFor()
-    assert.equal(await page.locator('.steps li').count(), 5)
+    await page.getByRole('link', { name: 'Invitations', exact: true }).waitFor()
     await page.goto(`${club.origin}/organise#meeting/${id}/invitations`)
     await page.getByText('no e-mail address').first().waitFor()
     const { text } = await club.call('GET', `/meetings/${id}/invitations/print?form=letters`)
     assert.match(text, /When: \w+,? 14 March 2099 at 19:00</)
-    await page.locator('.steps').waitFor({ state: 'detached' })
+    await page.goto(`${club.origin}/organise`)
+    await page.locator('[aria-current]', { hasText: 'Home' }).waitFor()
   })
 
   test('the desk names the absent that it counts, and leads to the check-in', async (t) => {

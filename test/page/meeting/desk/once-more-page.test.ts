@@ -107,6 +107,7 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
     })
     await goOn(chair, 'Close nominations')
     await chair.getByLabel('Question', { exact: true }).fill('Who steers?')
+    await changeTerms(chair)
     await chair.getByLabel('How a ballot is marked').selectOption('single')
     await goOn(chair, 'Start the vote')
     const first = await pollOf(member, /steers/)

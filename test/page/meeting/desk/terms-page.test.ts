@@ -163,6 +163,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await assertInSight(chair.getByText('awaiting reply'))
     await goOn(chair, 'Close nominations')
     await assertInSight(button(chair, 'Ben Adler accepts'), mainButton(chair, 'Start without this nominee'))
+    await changeTerms(chair)
     await scrollAndPress(chair.getByRole('radio', { name: 'Open, shown live' }))
     await chair.getByLabel('Majority').selectOption('strict')
     await chair.evaluate('scrollTo(0, 0)')
@@ -172,9 +173,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Start without a quorum')
     const { answers, election } = await pollOf(member, /^Treasurer/)
     assert.deepEqual([answers, election], [['Ada Lovelace'], { method: 'each', seats: 1 }])
-    await assertInSight(
-      chair.getByRole('region', { name: 'Your vote' }).getByRole('checkbox', { name: 'No' }),
-    )
+    await assertInSight(chair.getByRole('region', { name: 'Your vote' }).getByRole('radio', { name: 'No' }))
   })
 
   test('a contested election is proposed as a secret ballot with one cross, until the chair chooses', async (t) => {
@@ -187,8 +186,10 @@ suite('the terms of a question at the desk', { skip }, async () => {
     const chosen = (name: string) => chair.getByRole('radio', { name, checked: true })
     await assertInSight(chair.getByText(/Secret ballot · 1 seat/))
     await goOn(chair, 'Close nominations')
-    await assertInSight(chosen('Secret ballot'))
+    await assertInSight(chair.getByText(/One seat\. A secret/))
     await lookAt(chair, 'terms-contested')
+    await changeTerms(chair)
+    await chosen('Secret ballot').waitFor()
     const seats = chair.getByRole('combobox', { name: 'Seats' })
     await seats.selectOption('2')
     await chosen('Secret ballot').waitFor()
@@ -251,6 +252,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await assertInSight(mainButton(chair, 'Propose the runner-up: Ben Brown'))
     await scrollAndPress(button(chair, 'Nominate for the empty seat'))
     await goOn(chair, 'Close nominations')
+    await changeTerms(chair)
     await scrollAndPress(radio(chair, 'Secret ballot'))
     await scrollAndPress(button(chair, 'Back'))
     await goOn(chair, 'Put to the vote', 'Start the vote')

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { launchChromium, noChromium, picture } from '../../../support/browser.ts'
-import { confirm, goOn, mainButton } from '../../../support/desk-page.ts'
+import { changeTerms, confirm, goOn, mainButton } from '../../../support/desk-page.ts'
 import { field, link, followLink, pick, write } from '../../../support/organise-vote.ts'
 import { scrollAndPress } from '../../../support/preparing.ts'
 import { occurrences, RealMeeting } from '../../../support/real-meeting.ts'
@@ -55,12 +55,14 @@ async function addTask(table: Page, task: string, owner: string): Promise<void> 
 async function holdElections(desk: Page): Promise<void> {
   for (const name of ['Bo', 'Cleo']) await addCandidate(desk, name)
   await goOn(desk, 'Close nominations')
+  await changeTerms(desk)
   await pick(desk.getByRole('combobox', { name: 'Seats' }), '2')
   await declare(desk, ['Bo', 'Cleo'])
   await mainButton(desk, 'Record that both accept').waitFor()
   await pressEach(desk, 'Next: Election to the board')
   await addCandidate(desk, 'Dag')
   await goOn(desk, 'Close nominations')
+  await changeTerms(desk)
   await pick(desk.getByRole('combobox', { name: 'How members vote' }), 'All by show of hands')
   await goOn(desk, 'Start the vote')
   await write(field(desk, 'For Dag'), '17')

@@ -74,7 +74,19 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     await assertInSight(phone.locator('.review').getByText('Abstain'))
   })
 
-  test('the desk goes on with the members, and the closing list has a side question', async (t) => {
+  test('a desk that has left a moment is not thrown back to it when the meeting returns there', async (t) => {
+    const { chair } = await atDesk(t, served, opened({ title: 'Report' }, { title: 'Closing' }))
+    await goOn(chair, 'Next: Closing')
+    await mainButton(chair, 'Next: the end of the meeting').waitFor()
+    await press(chair.locator('.desk-agenda button', { hasText: 'Report' }))
+    await goOn(chair, 'Begin: Report')
+    await chair.locator('.desk-agenda [aria-current]', { hasText: 'Report' }).waitFor()
+    await goOn(chair, 'Next: Closing')
+    await chair.locator('.desk-agenda [aria-current]', { hasText: 'Closing' }).waitFor()
+    await assertInSight(mainButton(chair, 'Next: the end of the meeting'))
+  })
+
+  test('the last step asks for an acceptance, and the closing list has a side question', async (t) => {
     const { meeting, chair } = await atDesk(
       t,
       served,
@@ -83,29 +95,13 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
     await press(button(chair, 'Elect unopposed'))
     await scrollAndPress(button(chair, 'Next: Closing'))
-    await scrollAndPress(button(chair, 'Put to the vote'))
-    await press(button(chair, 'Back'))
-    const second = await meeting.join(0, v1)
-    await askAll(second, {
-      type: 'newpoll',
-      kind: 'motion',
-      purpose: 'side',
-      question: 'Thank the hosts',
-      declared: { result: 'carried' },
-    })
+    await mainButton(chair, 'Next: the end of the meeting').waitFor()
+    const side = { kind: 'motion', purpose: 'side', question: 'Thank the hosts' }
+    await askAll(await meeting.join(0, v1), { type: 'newpoll', ...side, declared: { result: 'carried' } })
     await chair.reload()
-    await goOn(chair, /^(Next: the end|Back to Closing)/)
-    if (await mainButton(chair, 'Next: the end of the meeting').isVisible())
-      await goOn(chair, 'Next: the end of the meeting')
+    await goOn(chair, 'Next: the end of the meeting')
     await assertInSight(button(chair, 'Accepts: Gus'), chair.getByText('2 decisions'))
-    await press(button(chair, 'Back'))
-    await press(chair.locator('.desk-agenda button', { hasText: 'Chair' }))
-    await goOn(chair, 'Begin: Chair')
-    await chair.locator('.desk-agenda [aria-current]', { hasText: 'Chair' }).waitFor()
-    await press(chair.locator('.desk-agenda button', { hasText: 'Closing' }))
-    await goOn(chair, 'Begin: Closing')
-    await chair.locator('.desk-agenda [aria-current]', { hasText: 'Closing' }).waitFor()
-    await goOn(chair, 'Next: the end of the meeting', 'Finish the meeting')
+    await goOn(chair, 'Finish the meeting')
     await phone
       .getByRole('listitem')
       .filter({ hasText: /Thank the hosts\s*Resolved/ })

@@ -55,7 +55,8 @@ async function countPost(stage: Stage, size: number): Promise<Steps> {
     await until('the minutes are signed', async () => (await vote.phase()) === 'over', patienceMs)
   })
   const isRewritten = async (): Promise<boolean> =>
-    (await club.db.sql`select from plenum.owed_rewrite`).length === 0
+    (await club.db.sql`select from plenum.owed_rewrite`).length === 0 &&
+    club.plenum.logs.some(({ event }) => event === 'tablesRewritten')
   await until('the count’s own rewrite is done', isRewritten, patienceMs)
   // That one overlaps with the count, so the same tables are rewritten once more.
   const tables = club.plenum.logs.flatMap((entry) =>

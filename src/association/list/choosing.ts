@@ -49,7 +49,10 @@ export function chooseValue(setup: ListSetup, { at, values }: ColumnReading, val
 export const confirmColumns = (setup: ListSetup, columns: readonly ColumnReading[]): ListSetup =>
   columns.reduce((before, { at }) => changeColumn(before, at, { isConfirmed: true }), setup)
 
-/** Several columns share the question whether one of them decides who votes. Putting one to that use answers it for all. */
+/**
+ * Several columns share the question whether one of them decides who votes. Putting one to that use answers it for the
+ * others, except for those that seem to hold something else, such as dates or a group: it would be dropped unasked.
+ */
 export function withSharedAnswer(setup: ListSetup, columns: readonly ColumnReading[]): ListSetup {
   const asked = askedTogether(columns)
   const roleOf = ({ at }: ColumnReading): Role | null => setup.layout.columns[at] ?? null
@@ -57,7 +60,7 @@ export function withSharedAnswer(setup: ListSetup, columns: readonly ColumnReadi
   return isAnswered
     ? confirmColumns(
         setup,
-        asked.filter((column) => roleOf(column) === null),
+        asked.filter((column) => roleOf(column) === null && (column.question?.role ?? 'status') === 'status'),
       )
     : setup
 }

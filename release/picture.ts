@@ -179,7 +179,7 @@ async function evening(): Promise<void> {
   await goOn(desk, /motion/, /^Confirm/, 'Start the vote')
   await voteYes()
   await goOn(desk, 'Next: Honorary membership', 'Put to the vote')
-  await button(desk, 'Choose the majority').waitFor()
+  await button(desk, 'Start the vote').waitFor()
   await take('chair-terms', desk)
   await goOn(desk, 'Start the vote')
   await markYes(member)

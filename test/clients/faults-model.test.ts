@@ -166,8 +166,8 @@ test('topics: nothing is published or heard twice, and nothing is missing withou
   for (const bodies of heard) {
     const numbers = bodies.filter(Number.isInteger)
     assert.equal(new Set(numbers).size, numbers.length)
-    // This bus has forgotten what came before the kill.
-    assert.equal(bodies.filter((body) => body === 'gap').length, 1)
+    // This bus has forgotten what came before the kill. Each join tells of that, until a message brings a newer cursor.
+    assert.equal(bodies.filter((body, n) => body === 'gap' && bodies[n - 1] !== 'gap').length, 1)
     const missing = everyStep.filter((step) => outcomes[step] === 'done' && !numbers.includes(step))
     assert.deepEqual(
       missing.filter((step) => step > steps / 2),

@@ -117,6 +117,7 @@ const unusual = {
   '/association': ['own', 'own'],
   '/board': ['nobody', 'own and others'],
   '/meetings/:meeting/rules': ['nobody', 'nobody'],
+  '/meetings/:meeting/carried': ['nobody', 'nobody'],
   '/club-rules': ['nobody', 'nobody'],
   '/club-rules.pdf': ['nobody', 'nobody'],
 }

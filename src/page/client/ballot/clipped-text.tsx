@@ -58,12 +58,15 @@ export function ClippedText({ lines, usesRoom, excerpt, children }: ClippedProps
     }
   }, [])
 
+  // Beside many answers there is no room for a line of its own.
+  const isTight = lines === 1 && !isWhole && !isExcerpt
   return (
-    <div class="step-text">
+    <div class={isTight ? 'step-text tight' : 'step-text'}>
       <div ref={text} class={isWhole ? '' : 'clipped'} dir="auto">
         {isExcerpt && !isWhole ? excerpt : children}
       </div>
-      {(hidden !== '' || isExcerpt) && (
+      {isTight && hidden !== '' && <Link onPress={() => showWhole(true)}>{hidden}</Link>}
+      {!isTight && (hidden !== '' || isExcerpt) && (
         <p class="text-rest">
           {!isWhole && hidden !== '' && <b>{hidden}</b>}{' '}
           <Link onPress={() => showWhole(!isWhole)}>{t(isWhole ? 'text.less' : 'text.more')}</Link>

@@ -356,9 +356,10 @@ test('beside the tables there are only pages, which are the same for every key',
         /^\w+ \/(organise\/api\/|meeting\/:meeting\/:key\/|join|sign-in|result)/.test(route) &&
         !declared.has(route),
     )
+  // Before a page with a ballot stands `nameFirstParts`, which adds only a header.
   assert.deepEqual(
     others,
-    ['', 'vote', 'teller', 'check', 'hall'].map((page) => `GET /meeting/:meeting/:key/${page}`),
+    ['', '', 'vote', 'vote', 'teller', 'check', 'hall'].map((page) => `GET /meeting/:meeting/:key/${page}`),
   )
 })
 

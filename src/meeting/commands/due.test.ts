@@ -130,6 +130,12 @@ test('the departure of a lost connection ends no poll', () => {
   const [departed] = dueAt(meeting, 1000)?.facts ?? []
   assert.ok(departed)
   apply(meeting, departed, 1000)
+  const { write, facts } = dueAt(meeting, 1000)
+  assert.deepEqual(
+    [write.lines.map(({ code }) => code), write.endPoll, facts],
+    [['stillAwaited'], undefined, []],
+  )
+  meeting.poll.isWaitTold = true
   assert.equal(dueAt(meeting, 1000), null)
   apply(meeting, { type: 'gone', members: [2] }, 1000)
   assert.deepEqual(dueAt(meeting, 1000)?.names, ['end of poll 5'])

@@ -603,7 +603,7 @@ function checkQuestion(facts, poll, said, end) {
   const noQuorum = `${of}the quorum is not that of the rules and the record`
   need(start >= 0, noQuorum)
   checkCensus(facts, decision, census, said, start + 1, noQuorum)
-  const { census: final = census, gone = [] } = decision.outcome?.attendance ?? {}
+  const { census: final = census } = decision.outcome?.attendance ?? {}
   const namesGone = (line) => line.startsWith(`Question ${number}: had gone before it, and take no part: `)
   const stated = said.findIndex((line, n) => n > start && n < end && namesGone(said[n - 1]) && censusIn(line))
   need(stated >= 0 === (final !== census), noQuorum)
@@ -621,8 +621,7 @@ function checkQuestion(facts, poll, said, end) {
     const { presiding } = census
     const kept = facts.rules.advance?.byHolder === false ? (census.advanceVotes?.held ?? 0) : 0
     need((final.advance ?? 0) <= (facts.advanceVoters?.length ?? 0), noQuorum)
-    // Somebody who had gone is represented if their proxy's holder was there.
-    const most = electors.length + barred.length + unheld.length + kept + gone.length + (presiding ? 1 : 0)
+    const most = electors.length + barred.length + unheld.length + kept + (presiding ? 1 : 0)
     const inClass = census.class && new Set(census.class.members)
     const size = Math.min(inClass?.size ?? Infinity, standing.roll.size)
     need(census.entitled === size && final.present + final.represented <= most, noQuorum)

@@ -25,13 +25,23 @@ function motionAnsweredAbove(assembly: Setting, item: Item): Item | undefined {
   )
 }
 
+const noHolding: Holding = {
+  held: [],
+  leftOut: [],
+  uncountable: [],
+  terms: null,
+  notice: null,
+  incidents: [],
+}
+
 /** A rival that nobody could answer passes over the answers on the others, which cannot be put once it is carried. */
 function withRivalsPassed(meeting: Meeting, assembly: Setting, item: Item, putting: Putting): Holding | null {
   const passed = rivalsOf(assembly.parts.agenda, item)
     .filter((rival) => isOn(rival) && rival.decidedBy === undefined)
     .flatMap((rival) => holdAdvance(meeting, rival, { ...putting, isOnClause: true }) ?? [])
   const leftOut = [...new Set(passed.flatMap((holding) => holding.leftOut))]
-  if (leftOut.length === 0) return null
+  const uncountable = [...new Set(passed.flatMap((holding) => holding.uncountable))]
+  if (leftOut.length === 0) return uncountable.length > 0 ? { ...noHolding, uncountable } : null
   // The minutes account for each member once, however many of the rivals they have answered.
   const untold = new Set(leftOut)
   const incidents = passed
@@ -41,6 +51,7 @@ function withRivalsPassed(meeting: Meeting, assembly: Setting, item: Item, putti
   return {
     held: [],
     leftOut,
+    uncountable,
     terms: { held: 0, changed: 0, leftOut: leftOut.length },
     notice: refuse('advanceOther', { votes: leftOut.length }),
     incidents: incidents.filter(({ members }) => members.length > 0),
@@ -73,7 +84,7 @@ function withClausesPassed(assembly: Setting, motion: Item, holding: Holding | n
   )
   if (passed.size === 0) return holding
   const notice = holding?.notice ?? refuse('advanceOther', { votes: passed.size })
-  return { held: [], leftOut: [], terms: null, incidents: [], ...holding, notice }
+  return { ...noHolding, ...holding, notice }
 }
 
 export function advanceOn(

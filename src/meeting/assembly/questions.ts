@@ -205,7 +205,7 @@ function withAttendance(
     electors,
     ...(agreed.length > 0 && !manner && { hall: { voters: {}, agreed } }),
     ...(held.length > 0 && { held }),
-    ...(advance && advance.leftOut.length > 0 && { leftOut: advance.leftOut }),
+    ...(advance && advance.uncountable.length > 0 && { leftOut: advance.uncountable }),
     ...(advance && { incidents: advance.incidents }),
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),

@@ -116,8 +116,6 @@ function hasPeople(
   const unheld = mandates.filter(({ holder }) => barred.includes(holder)).length
   const { presiding } = census
   const kept = rules.advance?.byHolder === false ? (census.advanceVotes?.held ?? 0) : 0
-  // Somebody who had gone is represented if their proxy's holder was there.
-  const gone = decision.outcome?.attendance?.gone.length ?? 0
   const inClass = census.class && new Set(census.class.members)
   return (
     census.entitled === (inClass?.size ?? standing.roll.size) &&
@@ -126,7 +124,7 @@ function hasPeople(
     electors.every(({ id }) => id !== presiding?.member && inClass?.has(id) !== false) &&
     (counted.advance ?? 0) <= advanceVoters.length &&
     counted.present + counted.represented <=
-      electors.length + barred.length + unheld + kept + gone + (presiding ? 1 : 0)
+      electors.length + barred.length + unheld + kept + (presiding ? 1 : 0)
   )
 }
 

@@ -115,11 +115,13 @@ function fitOf(
 
 /**
  * The votes in advance on a question's item: `terms` is what everybody is told, `notice` what the chair must know first,
- * and `incidents` what their members are told. Those who are `leftOut` make no quorum for it.
+ * and `incidents` what their members are told. Those who are `leftOut` make no quorum for it. The `uncountable` have the attending
+ * among them too, who may turn out to have gone.
  */
 export type Holding = {
   held: HeldVotes
   leftOut: MemberId[]
+  uncountable: MemberId[]
   terms: AdvanceTerms | null
   notice: Rejection | null
   incidents: NewIncident[]
@@ -152,6 +154,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
   }
   const held: HeldVotes = []
   const leftOut: MemberId[] = []
+  const uncountable: MemberId[] = []
   let changed = 0
   let code: 'advanceSecret' | 'advanceUncounted' | 'advanceOther' = 'advanceOther'
   for (const group of given) {
@@ -165,6 +168,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
       if (fit === 'secret') code = 'advanceSecret'
       if (fit === 'uncounted') code = 'advanceUncounted'
       leftOut.push(...members)
+      uncountable.push(...group.votes.map(([member]) => member).filter((member) => mayVote.has(member)))
       leaveOut(members, title, fit)
       continue
     }
@@ -197,7 +201,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
         : null
   const terms =
     held.length + leftOut.length > 0 ? { held: held.length, changed, leftOut: leftOut.length } : null
-  return { held, leftOut, terms, notice, incidents }
+  return { held, leftOut, uncountable, terms, notice, incidents }
 }
 
 /**

@@ -125,7 +125,8 @@ function censusWithout(
     const isBySiteProxy = !assembly.parts.hall.has(member) && Boolean(attendees.get(member)?.proxyName)
     const how = attendsAs(rules, {
       isInPerson: belongs && wasThere(member) && !isBySiteProxy,
-      isRepresented: isElector || (belongs && (wasThere(member) || wasThere(holder))),
+      isRepresented:
+        isElector || (belongs && !lostVotes.has(member) && (wasThere(member) || wasThere(holder))),
       hasVotedInAdvance: assembly.advance.voters.has(member) && !withoutAdvance.has(member),
     })
     if (how) standings[how].add(member)

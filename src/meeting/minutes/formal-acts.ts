@@ -10,7 +10,13 @@ export type Milestone = Readonly<{
 }>
 
 /** `isQuiet`: the record has no business from its time. */
-export type TimedTerm = Readonly<{ term: TermOfOffice; from: number; to: number | null; isQuiet: boolean }>
+export type TimedTerm = Readonly<{
+  term: TermOfOffice
+  from: number
+  to: number | null
+  isElected: boolean
+  isQuiet: boolean
+}>
 
 export type Course = Readonly<{
   opened: number
@@ -56,7 +62,8 @@ export function placeFormalActs(
   const convenedDuring = statement && duringAt(course, placed, statement.at)
   const finishedDuring = isClosing && duringAt(course, placed, Infinity)
   const offices = course.terms.map((timed): TermOfOffice => {
-    const during = duringAt(course, placed, timed.from)
+    // The decision says who was elected.
+    const during = !timed.isElected && duringAt(course, placed, timed.from)
     return { ...timed.term, ...(during && { during }), ...(isUnused(course, timed) && { isUnused: true }) }
   })
   return { offices, ...(convenedDuring && { convenedDuring }), ...(finishedDuring && { finishedDuring }) }

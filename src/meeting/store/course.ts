@@ -28,6 +28,7 @@ export async function readCourse(sql: ISql, meeting: number, opened: string): Pr
       'terms', array(
         select json_build_object('from', ${millis(sql, 'f.from_at')}, 'to', ${millis(sql, 'f.to_at')},
           'term', json_build_object('name', f.name, 'role', f.role, 'from', ${moment(sql, 'f.from_at')}, 'to', ${moment(sql, 'f.to_at')}),
+          'isElected', f.replaced is not null,
           'isQuiet', case when f.to_at is null then false else not exists (select from ${lines}
             where c.meeting_id = f.meeting_id and l.t between greatest(f.from_at, ${since}) and f.to_at
               and c.code <> all(${quietLines}::text[])) end)

@@ -1,9 +1,8 @@
 // An appointment, the statement of due convening and the close, as they stand under an item.
 
-import type { MinutesFacts, MinutesItem, TermOfOffice } from '../../minutes/facts.ts'
+import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { heldOf } from '../../minutes/restated/held.ts'
-import { type Role, rolesIn } from '../../parts/office/data.ts'
-import { electedIn } from './acceptance.ts'
+import type { Role } from '../../parts/office/data.ts'
 import type { Wording } from './wording.ts'
 
 export type FormalAct = Readonly<
@@ -13,15 +12,11 @@ export type FormalAct = Readonly<
   )
 >
 
-/** The decision says who was elected to a role, and who has accepted. An usher's is no office of the meeting. */
-const isAppointment = ({ polls }: MinutesFacts, { name, role }: TermOfOffice): boolean =>
-  role !== 'usher' &&
-  !polls.some((poll) => rolesIn(poll.decision?.office).includes(role) && electedIn(poll).includes(name))
-
 /** Those who were appointed to one role between two votes share a sentence. */
 export function formalActsOn(facts: MinutesFacts, { id }: MinutesItem): FormalAct[] {
   const { offices = [], convenedDuring } = facts
-  const terms = offices.filter((term) => term.during?.item === id && isAppointment(facts, term))
+  // An usher's is no office of the meeting.
+  const terms = offices.filter(({ role, during }) => during?.item === id && role !== 'usher')
   const groups = Map.groupBy(terms, ({ role, during }) => `${role} ${during?.afterPoll}`)
   const appointments = Array.from(groups.values()).flatMap((group): FormalAct[] => {
     const [first] = group

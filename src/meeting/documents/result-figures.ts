@@ -3,9 +3,9 @@ import type { Figures } from '../../secretariat/result-data.ts'
 import type { Outcome } from '../assembly/data.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 import { digestText } from '../parts/ballot/texts.ts'
-import { runOffIn, seatHolders } from '../voting/seats.ts'
+import { runOffIn } from '../voting/seats.ts'
 import { isUncounted } from '../voting/declaration.ts'
-import { electedIn } from './minutes/acceptance.ts'
+import { winnersOf } from './decision/outcome.ts'
 import { votersIn } from './minutes/long.ts'
 import type { Vote } from './minutes/votes.ts'
 import { countVoided } from './voided.ts'
@@ -46,7 +46,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     ...[...(election?.withdrawn ?? []), ...(outcome.election?.stoodDown ?? [])].map((n) => answers[n]),
   ])
   const chosen = outcome.carried && outcome.winner !== null ? [answers[outcome.winner]] : []
-  const winners = election || bloc.length > 0 ? seatHolders(electedIn(poll), passings) : chosen
+  const winners = election || bloc.length > 0 ? winnersOf(vote) : chosen
   const barOf = (name: string, count: Counts[number] = null): Figures['bars'][number] => ({
     name,
     count: count === null ? null : String(count),

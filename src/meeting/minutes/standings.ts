@@ -23,6 +23,7 @@ function askedVote({ id: poll, item, question, decision, annulled, ending }: Min
       ...{ poll, item, question, kind, bloc, repeats, ...wordsIn(decision) },
       carried: outcome?.carried ?? null,
       winner: outcome?.winner ?? null,
+      declared: outcome?.declared,
       ...lackOf(census, outcome),
       isAnnulled: !outcome || Boolean(annulled),
       ...(!outcome && { isStopped: true }),

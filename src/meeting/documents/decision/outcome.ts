@@ -9,7 +9,8 @@ import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { type MotionOutcome, outcomeWord } from './outcome-word.ts'
 import type { DecisionWording } from './texts.ts'
 
-export const winnersOf = ({ poll, passings }: Vote): string[] => seatHolders(electedIn(poll), passings)
+export const winnersOf = ({ poll, passings, yieldsTo }: Vote): string[] =>
+  yieldsTo === undefined ? seatHolders(electedIn(poll), passings) : []
 
 /** The code that the list of decisions stores, and that the API gives. */
 export function verdictCode(vote: Vote): string {

@@ -11,8 +11,8 @@ export function electedIn({ answers, decision, annulled }: MinutesPoll): readonl
 }
 
 /** Whether those whom a vote has elected accept, as far as they were asked. */
-export function acceptanceText({ poll, item }: Vote, t: MinutesTexts): string[] {
-  const elected = electedIn(poll)
+export function acceptanceText({ poll, item, yieldsTo }: Vote, t: MinutesTexts): string[] {
+  const elected = yieldsTo === undefined ? electedIn(poll) : []
   const asked = (item?.acceptances ?? []).filter(({ name }) => elected.includes(name))
   return [true, false].flatMap((answer) => {
     const names = asked.flatMap(({ name, accepts }) => (accepts === answer ? [name] : []))

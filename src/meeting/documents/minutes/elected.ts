@@ -1,10 +1,9 @@
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
-import { electedIn } from './acceptance.ts'
+import { winnersOf } from '../decision/outcome.ts'
 import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
-import { seatHolders } from '../../voting/seats.ts'
 import { printedFacts } from '../../minutes/printed.ts'
 
 /** Somebody who was elected on an item, which is 0 outside the agenda. */
@@ -12,9 +11,10 @@ export type Elected = Readonly<{ item: number; name: string; office: string }>
 
 /** Those who were elected and have not declined, each once for an office. */
 function electedBy(votes: readonly Vote[]): Elected[] {
-  const all = votes.flatMap(({ poll, item, passings }) => {
+  const all = votes.flatMap((vote) => {
+    const { poll, item } = vote
     const own = poll.item === null ? undefined : item
-    return seatHolders(electedIn(poll), passings)
+    return winnersOf(vote)
       .filter((name) => !own?.acceptances?.some((one) => one.name === name && !one.accepts))
       .map((name) => ({ item: own?.id ?? 0, name, office: own?.title ?? poll.question }))
   })

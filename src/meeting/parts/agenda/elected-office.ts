@@ -4,7 +4,7 @@ import { hasOffice, type Officer, type OfficesData, allRoles, type Role, rolesIn
 import { paperName } from './candidates.ts'
 import type { Candidate } from './data.ts'
 import { itemOf } from './items.ts'
-import { electedBy, standing } from './outcome.ts'
+import { electedBy, standingElections } from './outcome.ts'
 import type { Agenda, Count, Item } from './types.ts'
 import { isOrganiser } from '../../../secretariat/organiser-id.ts'
 import { invitedTo } from '../../voting/names.ts'
@@ -41,7 +41,7 @@ const officersOf = (meeting: InAssembly, item: Item | undefined, hasWon: Winning
   (item?.candidates ?? []).flatMap((candidate) => {
     if (!candidate.accepts) return []
     const giving = (role: Role): Count[] =>
-      standing(item?.counts).filter(({ office }) => rolesIn(office).includes(role))
+      standingElections(item?.counts).filter(({ office }) => rolesIn(office).includes(role))
     const roles = allRoles.filter((role) => hasWon(giving(role), candidate.name))
     const member = roles.length > 0 && memberOf(meeting, candidate)
     return member ? roles.map((role) => ({ ...member, role })) : []

@@ -22,6 +22,14 @@ export function electedBy(count: Count): readonly string[] {
 export const standing = (counts: readonly Count[] = []): Count[] =>
   counts.filter(({ isAnnulled }) => !isAnnulled)
 
+/** The counts that fill seats. One without a quorum leaves the declaration that it repeats, if that had one. */
+export function standingElections(counts: readonly Count[] = []): Count[] {
+  const elections = standing(counts).filter(({ kind, bloc }) => kind === 'election' || bloc)
+  const yields = ({ lacks, repeats }: Count): boolean =>
+    lacks !== undefined && elections.some((one) => one.poll === repeats && one.declared && !one.lacks)
+  return elections.filter((count) => !yields(count))
+}
+
 /** The count that stands for an item. An election can have several, and so has none here. */
 export const decidingCount = ({ counts, decidedBy: poll }: Item): Count | undefined =>
   counts?.find((count) => count.poll === poll)
@@ -70,7 +78,7 @@ export function outcomeOf(
 ): ItemOutcome {
   const count = counts.find(({ poll }) => poll === stands?.poll)
   const valid = standing(counts)
-  const elections = valid.filter(({ kind, bloc }) => kind === 'election' || bloc)
+  const elections = standingElections(counts)
   if (elections.length > 0 && !(count && isProposal(item))) return outcomeOfAll(item, elections, 'voted')
   if (!count) {
     const amongSubItems = valid.filter(({ wordings, items }) => wordings && !items?.includes(item.id))

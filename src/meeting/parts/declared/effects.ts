@@ -17,13 +17,13 @@ import type { EndedQuestion } from './types.ts'
 /** No member gives or takes the roles that go with a replaced election. */
 const nobody = { id: 0 }
 
-type Replacing = Readonly<{ number: number; repeats: number | null; hasQuorum: boolean; isElection: boolean }>
+type Replacing = Readonly<{ number: number; repeats: number | null; hasQuorum: boolean }>
 
 /** The declaration that stands, and that this count takes up again. A count without a quorum leaves one that had it. */
 function declarationBefore({ assembly }: InAssembly, count: Replacing): EndedQuestion | undefined {
   const earlier = assembly.parts.declared.find(({ poll, declared }) => declared && poll === count.repeats)
   if (!earlier || !assembly.decided.has(earlier.poll)) return undefined
-  return count.isElection || count.hasQuorum || !earlier.hasQuorum ? earlier : undefined
+  return count.hasQuorum || !earlier.hasQuorum ? earlier : undefined
 }
 
 function annulFor(meeting: InAssembly, { poll }: EndedQuestion, { number }: Replacing): Change | null {
@@ -38,13 +38,12 @@ export function replaceDeclaration(meeting: InAssembly): Change | null {
   const { parts, decided, questions } = meeting.assembly
   const last = parts.declared.at(-1)
   if (!last || !isByCount(last)) return null
-  const isCounted = decided.has(last.poll)
-  const isElection = isCounted && (last.kind === 'election' || last.bloc !== null)
-  const count = { ...last, number: questions.get(last.poll) ?? 0, isElection }
+  const count = { ...last, number: questions.get(last.poll) ?? 0 }
   const declaration = declarationBefore(meeting, count)
   if (!declaration) return null
-  const wasDemanded = last.purpose !== null && declaration.demands.length > 0
-  return isCounted || wasDemanded ? annulFor(meeting, declaration, count) : null
+  return decided.has(last.poll) || declaration.demands.length > 0
+    ? annulFor(meeting, declaration, count)
+    : null
 }
 
 /**

@@ -90,7 +90,7 @@ testMeetings(
     [declared(other), leave, hold(anyway, 1), { standing: [1, 2] }],
     [declared(other), demand(2), leave, put(anyway), { standing: [1] }],
     [leave, declared(anyway), hold(anyway, 1), { standing: [2] }],
-    [declared({ bloc: ['Bob'] }), leave, hold({ bloc: ['Bob'], anyway: true }, 1), { standing: [2] }],
+    [declared({ bloc: ['Bob'] }), leave, hold({ bloc: ['Bob'], anyway: true }, 1), { standing: [1, 2] }],
   ],
 )
 

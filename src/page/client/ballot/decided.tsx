@@ -19,13 +19,13 @@ const shortVerdict = 14
 /** A vote without a meeting has no `agenda`, and its page shows its words. */
 type DecidedProps = {
   result: Result
-  agenda?: readonly Item[]
+  agenda?: readonly Item[] | undefined
   isFinal?: boolean
   children: ComponentChildren
 }
 
-export function QuorumNote({ result }: { result: Result }): JSX.Element | null {
-  const note = quorumNoteOf(result)
+export function QuorumNote({ result, agenda }: Pick<DecidedProps, 'result' | 'agenda'>): JSX.Element | null {
+  const note = quorumNoteOf(result, agenda)
   return note === '' ? null : (
     <p class="no-quorum">
       <b>{note}</b>
@@ -50,7 +50,7 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
           {word}
         </p>
       )}
-      <QuorumNote result={result} />
+      <QuorumNote result={result} agenda={agenda} />
       {text !== '' && (
         <ClippedText lines={3}>
           <TypedText text={text} />

@@ -51,16 +51,13 @@ export function motionVerdict(
 }
 
 /** A vote without a quorum leaves an earlier one standing, which the item's outcome then goes by. */
-function isOutranked({ census, purpose, item, items, outcome }: Result, agenda: readonly Item[]): boolean {
-  if (
-    finalCensus(census, outcome)?.quorate !== false ||
-    !purpose ||
-    purpose === 'side' ||
-    outcome?.carried === null
-  )
-    return false
+function isOutranked(result: Result, agenda: readonly Item[]): boolean {
+  const { census, purpose, item, items, outcome, repeats } = result
+  if (finalCensus(census, outcome)?.quorate !== false || purpose === 'side') return false
   const id = items ? items[outcome?.winner ?? 0] : item
-  const verdict = agenda.find((one) => one.id === id)?.outcome?.verdict
+  const { verdict, isDeclared, lacksQuorum } = agenda.find((one) => one.id === id)?.outcome ?? {}
+  if (!purpose) return Boolean(repeats && isDeclared && !lacksQuorum)
+  if (outcome?.carried === null) return false
   return verdict === 'voted' || verdict === (outcome?.carried ? 'rejected' : 'carried')
 }
 
@@ -107,10 +104,12 @@ export function verdictOf(result: Result, agenda: readonly Item[] = []): Verdict
 }
 
 /** It is empty unless a result had no quorum. */
-export function quorumNoteOf({ census, outcome, annulled }: Result): string {
+export function quorumNoteOf(result: Result, agenda: readonly Item[] = []): string {
+  const { census, outcome, annulled } = result
   if (!census || !outcome || annulled) return ''
   const voters = isUncounted(outcome) ? 0 : outcome.electors - outcome.notVoted
-  return noQuorumTexts(census, outcome, voters, outcomeTexts).join('')
+  const note = noQuorumTexts(census, outcome, voters, outcomeTexts).join('')
+  return isOutranked(result, agenda) ? `${note} ${t('result.yields')}` : note
 }
 
 /** The sentences that explain a verdict, but for its thresholds and what is `shown` otherwise. `isFinal`: nobody can decide a tie any more. */
@@ -152,7 +151,9 @@ export const turnoutOf = (outcome: Outcome, { invalid = 0, ...terms }: Result): 
 
 /** A result for screen readers, or null if no rule decided it. */
 export const spokenResult = (result: Result, agenda: readonly Item[] = []): string | null =>
-  result.outcome ? `${spokenOutcome(result, result.outcome, agenda)} ${quorumNoteOf(result)}`.trim() : null
+  result.outcome
+    ? `${spokenOutcome(result, result.outcome, agenda)} ${quorumNoteOf(result, agenda)}`.trim()
+    : null
 
 function spokenOutcome(result: Result, outcome: Outcome, agenda: readonly Item[]): string {
   if (outcome.assent && !result.bloc && !result.annulled) return t('result.assent')

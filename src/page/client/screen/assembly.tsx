@@ -160,7 +160,7 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
           {t('runOff', { names: runOff })}
         </p>
       )}
-      <QuorumNote result={result} />
+      <QuorumNote result={result} agenda={agenda} />
       <Wording item={{ text: shortened(decidedWords(result, agenda), maxDecidedText) }} />
       <Thresholds outcome={outcome} />
       {tally && !counted && <AnswerTallies terms={result} tally={tally} outcome={outcome} />}

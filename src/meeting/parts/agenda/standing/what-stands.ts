@@ -14,6 +14,7 @@ export type KnownVote = Readonly<{
   repeats: number | null
   end: 'completed' | 'annulled' | 'stopped'
   hasQuorum: boolean
+  isDeclared: boolean
   /** Whether it has carried each of its items, or else its own words. Null is a tie, or no result. */
   results: readonly (boolean | null)[]
   /** Whether its words take the place of its clauses. */
@@ -94,11 +95,17 @@ function fateOf(meeting: Meeting, motion: number): WholeFate | undefined {
   return finding.vote.includesClauses ? 'included' : undefined
 }
 
+/** Whether this is a count that leaves a declared election standing, since only that had a quorum. */
+const yieldsTo = (count: KnownVote, declared: KnownVote): boolean =>
+  count.repeats === declared.poll && isElection(declared) && declared.isDeclared && !prevails(count, declared)
+
 /** A vote is replaced once all that it has carried, or else all that it has put, is decided by another. */
 function replacementsOf(
   { completed, findings, prevailing }: Meeting,
   vote: KnownVote,
 ): Pick<VoteStanding, 'replacedBy' | 'replacedItems'> {
+  const declaration = completed.find((earlier) => yieldsTo(vote, earlier))
+  if (declaration) return { replacedBy: declaration.poll }
   const own = findings.filter((finding) => finding.vote === vote)
   const replaced = own.flatMap(({ matter }) => {
     const other = prevailing.get(matter)?.vote ?? vote
@@ -111,6 +118,7 @@ function replacementsOf(
   const nextRound = completed.findLast(
     (later) =>
       later.repeats === vote.poll &&
+      !yieldsTo(later, vote) &&
       (isElection(vote) || isElection(later) || (carried.length === 0 && prevails(later, vote))),
   )
   const replacedBy = polls.length > 0 && !polls.includes(0) ? Math.max(...polls) : nextRound?.poll

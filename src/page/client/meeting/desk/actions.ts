@@ -707,14 +707,14 @@ function forChair(state: State, phase: Phase): Actions {
     case 'result':
       return withDemanded(state, atResult(state, phase.result))
     case 'end':
-      return {
+      return withDemanded(state, {
         main: { says: 'do.finish', give: [{ type: 'finish', advanceKnown: false }] },
         beside:
           now || itemAfter(state.agenda, now) || state.agenda.length === 0 || state.sitting?.isAdjourned
             ? { says: 'do.back', set: { isEnding: false } }
             : undefined,
         links: [],
-      }
+      })
     case 'finished': {
       const ask = { title: 'ask.reopen', more: 'ask.reopenMore', yes: 'do.reopen' } as const
       const reopen: Action = { says: 'do.reopen', give: [{ type: 'open' }], ask }

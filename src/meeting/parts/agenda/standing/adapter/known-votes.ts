@@ -19,6 +19,7 @@ export type AskedVote = PutWords & {
   carried: boolean | null
   winner: number | null
   lacks?: 'quorum' | 'turnout'
+  declared?: object | null | undefined
   isAnnulled: boolean
   /** Set if it has no result. It then counts as annulled too. */
   isStopped?: true
@@ -99,7 +100,19 @@ export function knownVotes(items: readonly AskedItem[], votes: readonly AskedVot
       : guessedSubject(items, vote, isOnItem(vote), ({ id }) => (lastOn.get(id) ?? 0) > poll)
     const end = isStopped ? 'stopped' : isAnnulled ? 'annulled' : 'completed'
     const includesClauses = purpose !== undefined
-    return [{ poll, ...subject, repeats, end, hasQuorum: !lacks, results: resultsOf(vote), includesClauses }]
+    const isDeclared = Boolean(vote.declared)
+    return [
+      {
+        poll,
+        ...subject,
+        repeats,
+        end,
+        hasQuorum: !lacks,
+        isDeclared,
+        results: resultsOf(vote),
+        includesClauses,
+      },
+    ]
   })
 }
 

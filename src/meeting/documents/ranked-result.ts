@@ -8,7 +8,7 @@ import english from '../../texts/en/vote-details.json' with { type: 'json' }
 import { namesOn } from '../voting/marks.ts'
 import { recountOf } from '../voting/succession.ts'
 import { lastStageRemarks } from './decision/figures.ts'
-import { winnersOf } from './decision/outcome.ts'
+import { winnersOf } from './minutes/acceptance.ts'
 import type { DecisionWording } from './decision/texts.ts'
 import { stageLines } from './minutes/ranked.ts'
 import type { Vote } from './minutes/votes.ts'

@@ -1,16 +1,12 @@
 // What a vote has decided, as a code and in a few words.
 
-import { seatHolders } from '../../voting/seats.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
-import { electedIn } from '../minutes/acceptance.ts'
+import { winnersOf } from '../minutes/acceptance.ts'
 import { adoptedText, decidedWords, isAdopted, isFirstReading } from '../minutes/decisions.ts'
 import { answerText } from '../minutes/verdict.ts'
 import { itemAsPut, type Vote } from '../minutes/votes.ts'
 import { type MotionOutcome, outcomeWord } from './outcome-word.ts'
 import type { DecisionWording } from './texts.ts'
-
-export const winnersOf = ({ poll, passings, yieldsTo }: Vote): string[] =>
-  yieldsTo === undefined ? seatHolders(electedIn(poll), passings) : []
 
 /** The code that the list of decisions stores, and that the API gives. */
 export function verdictCode(vote: Vote): string {

@@ -1,6 +1,6 @@
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
-import { winnersOf } from '../decision/outcome.ts'
+import { winnersOf } from './acceptance.ts'
 import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'

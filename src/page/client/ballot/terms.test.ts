@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../../meeting/assembly/presets.ts'
 import type { Majority } from '../live/assembly/protocol.ts'
-import { answersOf, type Asked, needsSentence } from './terms.ts'
+import { answersOf, type Asked, needsSentence, spokenAnswers } from './terms.ts'
 import { termsLine } from './terms-line.ts'
 
 const motion: Asked = {
@@ -52,4 +52,12 @@ test('the line of terms takes a named majority from the rules', () => {
     termsLine({ ...motion, mode: 'secret', majority: 'statutes' }, rules),
     'Secret ballot · at least three quarters',
   )
+})
+
+test('a ballot on one name is read out with its three answers', () => {
+  const election = { method: 'each', seats: 1 } as const
+  const spoken = (...answers: string[]) =>
+    spokenAnswers({ question: '?', kind: 'election', answers, election })
+  assert.match(spoken('Pia'), /^Yes, No,? and Abstain \(Pia\)$/)
+  assert.equal(spoken('Pia', 'Quin'), 'Pia and Quin')
 })

@@ -52,6 +52,13 @@ export function answersOf({ answers, roles, election }: Asked): readonly string[
     : answers.map((answer, n) => answerLabel(answer, roles?.[n], reasonTexts))
 }
 
+/** What is read out as a vote begins. A ballot on one name has a motion's three answers. */
+export function spokenAnswers(asked: Asked): string {
+  const answers = t.list(answersOf(asked))
+  if (!isOnOneName(asked.election, asked.answers.length)) return answers
+  return `${t.list([t('answer.yes'), t('answer.no'), t('answer.abstain')])} (${answers})`
+}
+
 /** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */
 export function majorityOf(
   { kind, majority = null, election, ...terms }: Asked,

@@ -25,7 +25,7 @@ type AnnouncerProps = {
   /** How an assembly's pages word things. `spokenResult` returns null for a result that rules did not decide. */
   wording:
     | {
-        answersOf: (poll: Poll) => readonly string[]
+        spokenAnswers: (poll: Poll) => string
         spokenResult: (result: Result, agenda: readonly Item[]) => string | null
       }
     | null
@@ -75,7 +75,7 @@ export function Announcer({ readsLines, wording }: AnnouncerProps): JSX.Element 
               setUrgent,
               t('tell.poll', {
                 question: notice.poll.question,
-                answers: t.list(words.current?.answersOf(notice.poll) ?? notice.poll.answers),
+                answers: words.current?.spokenAnswers(notice.poll) ?? t.list(notice.poll.answers),
               }),
             )
             if (!isKeyTold) tell(setCalm, t('ballotKey', { key: ballotKey }))

@@ -13,7 +13,7 @@ import { clockText, isCountedDown, secondsLeft, sumOf } from '../live/results.ts
 import { currentResult } from '../live/state.ts'
 import type { Phase } from '../live/state.ts'
 import { t as ofMeeting } from '../live/texts.ts'
-import { answersOf } from '../ballot/terms.ts'
+import { spokenAnswers } from '../ballot/terms.ts'
 import { spokenResult } from '../ballot/verdict.ts'
 import { goneWords } from '../live/words.ts'
 import { asDebated } from '../ballot/words.ts'
@@ -131,7 +131,7 @@ export function Screen(): JSX.Element {
           {t('lost')}
         </p>
       )}
-      <Announcer readsLines={false} wording={{ answersOf, spokenResult }} />
+      <Announcer readsLines={false} wording={{ spokenAnswers, spokenResult }} />
     </div>
   )
 }

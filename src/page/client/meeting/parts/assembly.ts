@@ -2,5 +2,5 @@
 import '../member/member.css'
 export { Afterwards } from '../member/afterwards.tsx'
 export { MemberPage } from '../member/page.tsx'
-export { answersOf } from '../../ballot/terms.ts'
+export { spokenAnswers } from '../../ballot/terms.ts'
 export { spokenResult } from '../../ballot/verdict.ts'

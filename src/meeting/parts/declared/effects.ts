@@ -41,9 +41,9 @@ export function replaceDeclaration(meeting: InAssembly): Change | null {
   const count = { ...last, number: questions.get(last.poll) ?? 0 }
   const declaration = declarationBefore(meeting, count)
   if (!declaration) return null
-  return decided.has(last.poll) || declaration.demands.length > 0
-    ? annulFor(meeting, declaration, count)
-    : null
+  // An election has no purpose. The demand for its count lapses once the meeting has gone on.
+  const isDemanded = declaration.demands.length > 0 && (last.purpose !== null || declaration.openTo !== null)
+  return decided.has(last.poll) || isDemanded ? annulFor(meeting, declaration, count) : null
 }
 
 /**

@@ -94,6 +94,22 @@ testMeetings(
   ],
 )
 
+const bob = { bloc: ['Bob'] }
+testMeetings(
+  'a cancelled count of an election annuls its declaration only while the demand is open',
+  [start, declared(bob), demand(2)],
+  [
+    [put(bob), { type: 'abortpoll' }, { standing: [] }],
+    [
+      { type: 'goto', item: 3 },
+      put({ ...bob, repeats: 1 }),
+      { type: 'abortpoll' },
+      restart,
+      { standing: [1] },
+    ],
+  ],
+)
+
 const accept = (id) => declared({ ...amendment, item: id }, 'accepted')
 testMeetings(
   'an amendment that the mover accepts becomes the text, if it was made of that text',

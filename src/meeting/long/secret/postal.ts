@@ -178,7 +178,8 @@ export async function enterPostalCount(tx: ISql, vote: Vote, sent: SentCount, by
     values (${meeting}, 1, ${toOpen.length}, ${JSON.stringify(counts)}::text::jsonb, ${by.name}, ${by.type === 'chair' ? by.id : null},
       ${maxEncryptedEnvelopes})
     on conflict (meeting_id) do update set version = known.version + 1, envelopes = excluded.envelopes, counts = excluded.counts,
-      entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair, is_shared = ${isShared}`
+      entered_by = excluded.entered_by, entered_by_chair = excluded.entered_by_chair, is_shared = ${isShared},
+      encrypts_up_to = excluded.encrypts_up_to`
   await recordIncident(tx, meeting, { type: 'postEntered', version: (entry?.version ?? 0) + 1, by: by.name })
 }
 

@@ -203,6 +203,15 @@ test('five envelopes are encrypted too, if only four of their papers are valid',
   assert.deepEqual([stored.post, decision.outcome.tally], [{ encrypted: 4, invalid: 1 }, [1, 4, 0]])
 })
 
+test('an entry from before the upgrade goes into the box once it is corrected', async () => {
+  const { vote } = await make()
+  await enterPost(vote, [cy, di, ed, ...others], totals([7, 0]))
+  await club.db.sql`update plenum.postal_count set encrypts_up_to = default where meeting_id = ${vote.id}`
+  assert.equal((await vote.desk()).post.goesIntoBox, undefined)
+  await vote.desk('postcount', countsOf(totals([6, 1])))
+  assert.equal((await vote.desk()).post.goesIntoBox, true)
+})
+
 test('up to 50 envelopes go into the box, outside the lock, and only if their entry is unchanged', async (t) => {
   const large = await openAssociation(t, ['-rate', '0'])
   const [chair, ...voters] = await large.addMembers(

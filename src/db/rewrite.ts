@@ -53,11 +53,12 @@ export async function rewriteTable(sql: ISql, table: string): Promise<void> {
   await sql`vacuum (full, skip_locked) ${sql(table)}`
 }
 
-/** `VACUUM` skips the tables of other roles with only a warning. */
+/** `VACUUM` skips the tables of other roles with only a warning. PostgreSQL 17 has a right for it. */
 export async function mayRewrite(sql: ISql, table: string): Promise<boolean> {
   const allowed = await sql`
     select from pg_class, pg_database where pg_class.oid = to_regclass(${table}) and datname = current_database()
-      and (pg_has_role(relowner, 'usage') or pg_has_role(datdba, 'usage'))`
+      and (pg_has_role(relowner, 'usage') or pg_has_role(datdba, 'usage')
+        or case when current_setting('server_version_num')::int >= 170000 then has_table_privilege(pg_class.oid, 'maintain') end)`
   return allowed.length > 0
 }
 

@@ -75,12 +75,12 @@ export class Rewrites {
     const due = (await readOwedRewrites(sql)).filter(
       ({ state, ageMs }) => state === 'ready' && (!isBallotOn || ageMs > ballotWaitMs),
     )
-    const obstacles = new Map<string, string>()
-    for (const table of new Set(due.map((one) => one.table))) {
-      const obstacle = await this.#obstacleTo(sql, table)
-      if (obstacle === null) await rewriteTable(sql, table)
-      else obstacles.set(table, obstacle)
-    }
+    const forbidden: string[] = []
+    const tooLarge: string[] = []
+    for (const table of new Set(due.map((one) => one.table)))
+      if (!(await mayRewrite(sql, table))) forbidden.push(table)
+      else if (await this.#hasRoomFor(sql, table)) await rewriteTable(sql, table)
+      else tooLarge.push(table)
     const owed = await readOwedRewrites(sql)
     const done = owed.filter(({ state }) => state === 'done')
     if (done.length > 0) {
@@ -96,15 +96,16 @@ export class Rewrites {
     if (!oldest) return null
     if (oldest.state === 'held')
       return 'a transaction or a replication slot is older than the count: see pg_stat_activity and pg_replication_slots'
-    return obstacles.get(oldest.table) ?? `${oldest.table} is in use at every attempt: see pg_locks`
+    if (forbidden.includes(oldest.table))
+      return `Plenum's role may not rewrite its tables: run "VACUUM FULL ${forbidden.join(', ')}" in this database as a superuser`
+    return tooLarge.includes(oldest.table)
+      ? `the disk has no room for a copy of ${oldest.table}`
+      : `${oldest.table} is in use at every attempt: see pg_locks`
   }
 
-  async #obstacleTo(sql: ISql, table: string): Promise<string | null> {
+  async #hasRoomFor(sql: ISql, table: string): Promise<boolean> {
     const { data } = this.#config
-    if (!(await mayRewrite(sql, table)))
-      return `Plenum's role may not rewrite ${table}: run "VACUUM FULL ${table}" in this database as a superuser`
     // The new files are written to the log too.
-    const hasRoom = data === null || (await freeBytes(data)) > 2 * (await bytesOf(sql, table)) + spareBytes
-    return hasRoom ? null : `the disk has no room for a copy of ${table}`
+    return data === null || (await freeBytes(data)) > 2 * (await bytesOf(sql, table)) + spareBytes
   }
 }

@@ -336,7 +336,7 @@ export type LongFacts = {
 }
 
 /** Each release raises it, so that a print can say whether a later release has worded it. Nothing else depends on it. */
-export const currentEdition = 6
+export const currentEdition = 7
 
 export const formats = [
   'plenum-minutes-1',

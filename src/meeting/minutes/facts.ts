@@ -100,6 +100,8 @@ export type MinutesItem = Pick<Item, Exclude<FieldWith<'sealed'>, 'parent' | 'fo
   acts?: TimedItemAct[]
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
+  /** The amendments that were carried after `text` was last confirmed. Older minutes do not tell. */
+  unconfirmed?: number[]
   /** The background in an invitation, if it was changed afterwards. It is empty if the invitation had none. */
   backgroundSent?: string
   /** The same for its present wording. */

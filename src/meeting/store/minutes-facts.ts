@@ -38,7 +38,7 @@ import { withSentBackgrounds } from './sent/backgrounds.ts'
 import { withItemActs } from './item-acts.ts'
 import { findMendedEntries } from '../minutes/mended-entries.ts'
 import { fieldsWith, type StoredField } from '../parts/agenda/item-fields.ts'
-import { itemJson } from '../parts/agenda/item-sql.ts'
+import { itemJson, unconfirmedAmendments } from '../parts/agenda/item-sql.ts'
 import { placeFormalActs } from '../minutes/formal-acts.ts'
 import { readCourse } from './course.ts'
 
@@ -90,6 +90,7 @@ async function readPeople(
       coalesce((select json_agg(${itemJson(sql, fieldsWith('sealed'), sealedValue)} || jsonb_build_object(
           'moved', case when i.kind = 'motion' and i.original_text = '' and i.text <> '' then i.title else i.moved_text end, 'isProposal', i.proposed_by is not null) || jsonb_strip_nulls(jsonb_build_object(
           'movedTitle', nullif(i.moved_title, i.title), 'followUp', i.follow_up || jsonb_build_object('at', ${moment(sql, 'i.followed_up_at')}),
+          'unconfirmed', (${unconfirmedAmendments(sql)}),
           'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
             and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)

@@ -70,6 +70,30 @@ test('a side question that is carried resolves no rejected motion, and carries n
   }
 })
 
+test('a text that lacks a carried amendment is not printed as amended', async () => {
+  const moved = 'We spend 200 euros.\nAll go by train.'
+  const [dearer, byBus] = [moved.replace('200', '300'), moved.replace('train', 'bus')]
+  for (const isAccepted of [false, true]) {
+    const meeting = await openMeeting()
+    await meeting.give({ type: 'item', item: 1, text: moved, presentWording: 'We spend 100 euros.' })
+    for (const edited of [dearer, byBus]) await meeting.give({ type: 'amend', item: 1, text: edited })
+    await meeting.decide('Spend more?', yes, { item: 2, purpose: 'amendment' })
+    await meeting.give({ type: 'item', item: 1, text: dearer })
+    const second = { item: 3, purpose: 'amendment' }
+    if (isAccepted)
+      assert.equal(
+        await meeting.put({ ...second, question: 'Bus?', declared: { result: 'accepted' } }),
+        'done',
+      )
+    else await meeting.decide('Bus?', yes, second)
+    await meeting.give({ type: 'finish' })
+    const [short, full] = [await meeting.read('minutes.txt?form=short'), await meeting.read('minutes.txt')]
+    for (const document of [short, full]) assert.doesNotMatch(document, /As amended|Changes to the present/)
+    assert.match(full, /Text before amendment 1\.2: We spend 300 euros/)
+    assert.equal((await verifyBoth(JSON.parse(await meeting.read('minutes.json')))).status, 0)
+  }
+})
+
 test('a chosen wording is resolved, and cannot be changed unnoticed', async () => {
   const meeting = await openMeeting()
   const rivals = {

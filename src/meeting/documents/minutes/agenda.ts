@@ -6,7 +6,7 @@ import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { breakBlocks } from './breaks.ts'
 import { changeBlocks, nameByPlaces, numberedBlocks, oldAndNewBlocks, withSealedNumbers } from './changes.ts'
-import { adoptedText, isAdopted } from './decisions.ts'
+import { adoptedText, amendmentsLackingIn, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf } from './entries.ts'
 import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
@@ -68,7 +68,7 @@ export function agenda(
       case 'report':
         return written(t('notes'), entry.item.notes)
       case 'lastText':
-        return [...amendedText(facts, entry.item, votes, t), ...oldAndNewBlocks(entry.item, t)]
+        return lastText(facts, entry.item, votes, t)
       case 'fate':
         return [...lines(jointOutcomes(entry.item, votes, t)), ...fateBlocks(facts, entry.item, votes, t)]
       case 'task':
@@ -132,6 +132,16 @@ function movedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): 
     return numberedBlocks(t('asMovedAndDecided'), item, text)
   if (kind === 'motion') return numberedBlocks(t('asMoved'), item, first)
   return written(first === text ? '' : t('asMoved'), first)
+}
+
+function lastText(facts: MinutesFacts, item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  const labels = amendmentsLackingIn(item, votes).map(({ label }) => label)
+  if (labels.length === 0) return [...amendedText(facts, item, votes, t), ...oldAndNewBlocks(item, t)]
+  if ((item.moved ?? item.text) === item.text) return []
+  return written(
+    t('beforeAmendments', { n: labels.length, labels: t.list(labels) }),
+    withSealedNumbers(item, item.text),
+  )
 }
 
 function amendedText(

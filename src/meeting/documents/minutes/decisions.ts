@@ -128,6 +128,15 @@ export const isAdopted = ({ poll, repeatedIn, yieldsTo, whole }: Vote): boolean 
   (repeatedIn ?? yieldsTo ?? whole) === undefined &&
   !poll.annulled
 
+/** The amendments that stand as carried, and that a motion's last text lacks. */
+export const amendmentsLackingIn = (
+  { unconfirmed = [] }: MinutesItem,
+  votes: readonly Vote[],
+): MinutesItem[] =>
+  votes
+    .filter((vote) => vote.isOnWhole && isAdopted(vote))
+    .flatMap(({ item }) => (item && unconfirmed.includes(item.id) ? item : []))
+
 /** Whether a vote has carried what needs a second meeting. A side question on a motion has not. */
 export function isFirstReading(vote: Vote): boolean {
   const { item, poll, isOnWhole, carriedItems } = vote

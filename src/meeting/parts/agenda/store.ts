@@ -8,9 +8,8 @@ import { lockWording, storeWording } from '../../../secretariat/wording.ts'
 import { guardBackgrounds } from '../../preparation/advance/background.ts'
 import { writeItemActs } from './act-store.ts'
 import { columnOf, storedFields } from './item-fields.ts'
-import { itemJson, listColumns } from './item-sql.ts'
+import { itemJson, listColumns, unconfirmedAmendments } from './item-sql.ts'
 import type { Item } from './types.ts'
-import { directionMarks } from '../../../hub/text.ts'
 
 /** SQL for `lackOf` of poll `q`. */
 export const storedLack = (sql: ISql): PendingQuery<Row[]> => sql`case
@@ -50,10 +49,7 @@ export const agendaStore: PartStore<'agenda'> = {
       || jsonb_build_object('voted', false, 'amended', carried.ids is not null)
       || coalesce((${votesByItem(sql)}) -> i.id::text, '{}')
       order by i.position)
-    from plenum.item i, lateral (
-      select array_agg(a.id order by q.id) ids from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
-      where a.meeting_id = m.id and a.parent_id = i.id and a.kind = 'amendment' and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
-        and q.annulled is null and regexp_replace(coalesce(q.text, a.text), ${directionMarks}, '', 'g') = regexp_replace(a.text, ${directionMarks}, '', 'g')) carried
+    from plenum.item i, lateral (${unconfirmedAmendments(sql)}) carried
     where i.meeting_id = m.id), '[]')`,
 
   async write(tx, meeting, { known, items, fields, order, wording, acts = [] }) {

@@ -3,7 +3,10 @@
 import type { Place } from './data.ts'
 
 type Texts = {
-  (key: 'place' | 'places' | 'amendment.changes', values?: Readonly<Record<string, string>>): string
+  (
+    key: 'place' | 'place.further' | 'places' | 'amendment.changes',
+    values?: Readonly<Record<string, string>>,
+  ): string
   list: (entries: string[]) => string
 }
 
@@ -14,7 +17,7 @@ function placesText(places: readonly Place[], t: Texts): string {
     all.length > maxPlaces ? `${all.slice(0, maxPlaces).join(', ')}\u00a0…` : t.list(all)
   return places.length > 1 && places.every(({ kind }) => kind === 'one')
     ? t('places', { numbers: listed(places.map(({ from }) => from)) })
-    : listed(places.map((place) => t('place', place)))
+    : listed(places.map((place, n) => t(n === 0 ? 'place' : 'place.further', place)))
 }
 
 /** `t` is the catalogue `vote`. A short motion has no `places`. */

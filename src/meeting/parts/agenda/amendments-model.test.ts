@@ -9,9 +9,10 @@ import { Random, seed } from '../../../../test/support/random.ts'
 import { wordsBelow } from '../../../page/client/ballot/words.ts'
 import { asWorded, isOvertaken, wordsAtClashes } from './standing/amended.ts'
 import { numbersOf, paragraphsOf } from './standing/paragraphs.ts'
-import { type Passage, passagesOf } from './standing/passages.ts'
+import { numbersChangedBy, type Passage, passagesOf } from './standing/passages.ts'
+import { placedIn } from './standing/placing.ts'
 import { besideCarried } from './standing/wording.ts'
-import { unconfirmedOf, workIn } from './standing/work-in.ts'
+import { presentText } from './standing/work-in.ts'
 
 const repeated = 'The treasurer reports on this to the next general meeting.'
 const spending = (figure: number): string => `The board may spend up to ${figure} euros a year. ${repeated}`
@@ -24,6 +25,7 @@ function editedFrom(text: string, figure: number, hasCopies: boolean, random: Ra
     random.pick([
       () => (lines[at] = lines[at].replace(/\d+/, `${figure}`)),
       () => (lines[at] += ` It ends in ${figure}.`),
+      () => (lines[at] = `Nothing${figure + left} remains${figure + left}.`),
       () => lines.splice(at, random.pick([1, 1, 2])),
       () => lines.splice(at + random.below(2), 0, spending(figure + left)),
       () => lines.splice(at + 1, 0, `Song ${figure + left} is sung.`),
@@ -58,6 +60,36 @@ function asVoterReads(present: Paragraph[], ballot: Passage[]): Paragraph[] {
   return read
 }
 
+const hasNoCopies = (text: string): boolean => new Set(paragraphsOf(text)).size === paragraphsOf(text).length
+
+/** "After paragraph 4" is behind that paragraph, and only newer ones stand between. */
+function assertAdditionsFollow(present: Paragraph[], amendment, ballot: Passage[]): void {
+  const numbers = present.map(({ number }) => number)
+  const known = numbersOf({ text: amendment.original, numbers: amendment.numbers })
+  for (const { place, follows } of ballot) {
+    if (!follows || !numbers.includes(place.to)) continue
+    const upToIt = numbers.slice(0, numbers.indexOf(follows.number) + 1)
+    assert.equal(
+      upToIt.findLast((number) => known.includes(number)),
+      place.to,
+    )
+  }
+}
+
+/** The chair can reach each paragraph of the amendment that has changed, and no outdated one comes back unseen. */
+function assertFieldsReach(motionNow, amendment): void {
+  const [present, placed] = [paragraphsIn(motionNow), placedIn(motionNow.text, amendment)]
+  const reached = placed.flatMap(({ from, to }) => present.slice(from, to)).map(({ number }) => number)
+  for (const number of numbersChangedBy(amendment))
+    assert.equal(
+      reached.includes(number),
+      present.some((one) => one.number === number),
+    )
+  const outdated = paragraphsOf(amendment.original).filter((words) => !motionNow.text.includes(words))
+  for (const words of paragraphsOf(asWorded(motionNow.text, amendment, [])))
+    assert.ok(!outdated.includes(words), words)
+}
+
 function play(random: Random, seen: Set<string>): void {
   const meeting = new PureMeeting([1, 2, 3].map((id) => [id, `Member ${id}`, false, '1']))
   const ask = (step) => meeting.ask(step.as ?? 1, { ...step, as: undefined })
@@ -69,8 +101,7 @@ function play(random: Random, seen: Set<string>): void {
   const agenda = () => meeting.view.assembly.parts.agenda
   const itemOf = (id: number) => agenda().find((one) => one.id === id)
   function confirm(): void {
-    if (itemOf(1).amended)
-      give({ type: 'item', item: 1, text: workIn(itemOf(1), unconfirmedOf(agenda(), itemOf(1))).text })
+    if (itemOf(1).amended) give({ type: 'item', item: 1, text: presentText(agenda(), itemOf(1)) })
   }
   const hasCopies = random.chance(0.5)
   const asMoved = Array.from({ length: 10 }, (_, n) =>
@@ -98,6 +129,11 @@ function play(random: Random, seen: Set<string>): void {
     if (waiting.length === 0) return
     const before = itemOf(1)
     const one = besideCarried(agenda(), before, random.pick(waiting))
+    // Nobody can trace a copy, nor a paragraph in words that were annulled.
+    const isTraceable =
+      !hasCopies &&
+      [before.text, one.original, one.text].every(hasNoCopies) &&
+      carried.some((earlier) => earlier.before === one.original)
     if (carried.length > 0 && random.chance(0.15)) {
       const last = carried.pop()
       give({ type: 'annul', item: last.id, reason: 'Miscounted' })
@@ -110,12 +146,15 @@ function play(random: Random, seen: Set<string>): void {
         }
     } else if (isOvertaken(before.text, one)) {
       assert.equal(ask(hold({ item: one.id, purpose: 'amendment' })[0]), 'amendmentOvertaken')
+      if (isTraceable) assertFieldsReach(before, one)
       const fields = wordsAtClashes(before.text, one).map((words) => words && `${words} Or ${step}.`)
       const reword = { type: 'reword', original: before.text, text: asWorded(before.text, one, fields) }
       give({ item: one.id, ...(random.chance(0.3) || !fields.some(Boolean) ? { type: 'fall' } : reword) })
     } else {
       const words = wordsBelow({ item: one.id, question: 'Q', answers: [], text: one.text }, agenda())
-      const expected = asVoterReads(paragraphsIn(before), passagesOf(words, Infinity, words.present))
+      const ballot = passagesOf(words, Infinity, words.present)
+      if (isTraceable) assertAdditionsFollow(paragraphsIn(before), one, ballot)
+      const expected = asVoterReads(paragraphsIn(before), ballot)
       const isCarried = random.chance(0.7)
       give(hold({ item: one.id, purpose: 'amendment' }, isCarried ? 0 : 1))
       confirm()

@@ -55,9 +55,12 @@ export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
   const motion = agenda.find(({ id }) => id === amendedMotion(item))
   if (!motion || !item.original || item.voted || item.state === 'withdrawn') return textBelow(item)
   const present = numberedText(agenda, motion)
-  const text = asAmended(present.text, besideCarried(agenda, motion, item))
+  const amendment = besideCarried(agenda, motion, item)
+  const text = asAmended(present.text, amendment)
   if (text === null) return item
-  return hasNumbers(present) ? { ...item, present } : { text, original: present.text }
+  return hasNumbers(present)
+    ? { ...item, present: { ...present, carried: amendment.carried } }
+    : { text, original: present.text }
 }
 
 /** The text that voters see under a question. */

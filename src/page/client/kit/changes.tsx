@@ -6,8 +6,12 @@ import './style/numbered.css'
 import { changeTexts } from './change-texts.ts'
 import { Contained } from './contained.tsx'
 import type { Piece } from '../../../meeting/parts/agenda/standing/edits.ts'
-import type { NumberedText } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
-import { oldAndNew, type Passage, passagesOf } from '../../../meeting/parts/agenda/standing/passages.ts'
+import {
+  oldAndNew,
+  type Passage,
+  passagesOf,
+  type PresentMotion,
+} from '../../../meeting/parts/agenda/standing/passages.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)
@@ -20,7 +24,7 @@ type ChangesProps = {
   before: string
   after: string
   numbers?: string | undefined
-  present?: NumberedText | undefined
+  present?: PresentMotion | undefined
   context?: number | undefined
 }
 

@@ -202,6 +202,31 @@ suite('a long motion on the pages', { skip: noChromium }, async () => {
     ])
   })
 
+  test('each field has its number and the mover’s change, and the chair is asked before one is dropped', async (t) => {
+    const figures = (first: string, second: string) => text.replace('1010', first).replace('1024', second)
+    const { chair } = await meetingWith(
+      t,
+      { ...amendment(''), text: `${figures('11', '22').replace('1003', '7')}\nWe sing.` },
+      { type: 'item', item: 1, text: `We walk.\n${figures('55', '66')}` },
+    )
+    await goOn(chair, /Paragraph 3, paragraph 10, paragraph 24,? and after paragraph 30/)
+    const fieldOf = (number: number) => chair.getByLabel(`Paragraph ${number} · Change the present words`)
+    for (const [number, added] of [
+      [10, '11'],
+      [24, '22'],
+    ] as const) {
+      const passage = fieldOf(number).locator('xpath=../preceding-sibling::p[1]')
+      assert.deepEqual(await passage.locator('ins').allTextContents(), [added])
+    }
+    await lookAt(chair, 'passages-fields')
+    await fieldOf(10).fill(paragraphOf(10, 2).replace('1010', '11'))
+    await goOn(chair, 'Word it like this')
+    await chair.getByRole('dialog').getByText('One field is unchanged').waitFor()
+    await lookAt(chair, 'passages-unchanged')
+    await confirm(chair, 'Word it like this')
+    await button(chair, 'Vote on the amendment').waitFor()
+  })
+
   test('once its competitor is carried, an amendment stands as it was moved until the chair has worded it', async (t) => {
     const { meeting, members, chair, phone } = await meetingWith(
       t,

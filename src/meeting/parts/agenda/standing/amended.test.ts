@@ -44,6 +44,34 @@ testRows('an amendment whose paragraphs are unchanged is worked in as it was mov
   ['A|Pay 5 in März|C', 'A|Pay\u00a05 in Ma\u0308rz|c', 'A|Pay 6|C', 'A|Pay 6|c'],
 ])
 
+testRows('an addition follows its paragraph, wherever that was moved', afterBoth, [
+  ['A|B|C|D|E', 'A|C|D|B|E', 'A|B|N|C|D|E', 'A|C|D|B|N|E'],
+  ['A|B|C|D|E', 'A|D|B|C|E', 'A|B|C|D|N|E', 'A|D|N|B|C|E'],
+  ['A|B|C|D|E', 'A|C|D|B|E', 'A|B|C|D|N|E', 'A|C|D|N|B|E'],
+  ['A|B|C|D|E', 'A|C|D|B|E', 'A|B|M|C|N|D|E', 'A|C|N|D|B|M|E'],
+  ['A|B|C|D|E', 'A|C|D|B|M|E', 'A|B|N|C|D|E', 'A|C|D|B|M|N|E'],
+  ['A|B|C|D|E', 'C|D|E|A|B', 'A|N|B|C|D|E', 'C|D|E|A|N|B'],
+  ['A|B|C|D', 'A|C|B|D', 'A|B|M|C|N|D', 'A|C|N|B|M|D'],
+  ['A|B|C|D|E', 'A|C|D|B|N|E', 'A|B|N|C|D|E', 'asked'],
+  ['A|B|C|D', 'B|C|D|A', 'N|A|B|C|D', 'asked'],
+])
+
+/** Each of the `texts` is an amendment that was carried on the one before it. */
+function afterEach(texts: string[], text: string): string {
+  const [original, ...later] = texts.map(whole)
+  const carried = later.map((one, n) => ({ original: whole(texts[n]), text: one }))
+  return barred(asAmended(later.at(-1), { original, text: whole(text), carried }) ?? 'asked')
+}
+
+testRows('a paragraph that a carried amendment has rewritten is still the same paragraph', afterEach, [
+  [['A|B|C', 'A|M|B|C', 'A|M|X|C'], 'A|N|B|C', 'A|M|N|X|C'],
+  [['A|B|C|D', 'A|C|D', 'A|X|D'], 'A|B|N|C|D', 'A|N|X|D'],
+  [['A|B|C|D', 'A|C|D|B', 'A|C|D|X', 'A|C|D|Y'], 'A|B|N|C|D', 'A|C|D|Y|N'],
+  [['A|B|C|D', 'A|B|C|D|B', 'A|X|C|D|B'], 'A|B|N|C|D', 'A|X|N|C|D|B'],
+  [['A|B|C', 'A|X|C'], 'A|Y|C', 'asked'],
+  [['A|B|C', 'A|X|C'], 'A|X|B|C', 'asked'],
+])
+
 testRows('the chair is asked where a paragraph has changed, or its place is in doubt', afterBoth, [
   ['We pay 5. In May.', 'We pay 6. In May.', 'We pay 5. In June.', 'asked'],
   ['A|B|C', 'A|b|C', 'A|b|C', 'asked'],
@@ -106,6 +134,10 @@ testRows('a person gets the present paragraph to word, and the other changes sta
   ['A|B', 'A|M|B', 'A|M|N|B', ['N', 'A|M|X|B']],
   ['A|B|C|D', 'A|D', 'A|B|N|C|D', ['N', 'A|X|D']],
   ['A|B|C|D|E', 'A|R|E', 'A|β|C|δ|E', ['R', 'A|X|E']],
+  ['A|B|C|D|E', 'A|C|D|B|E', 'A|β|C|D|E', ['B', 'A|C|D|X|E']],
+  ['A|B|C|D|E', 'A|b|C|D|E', 'A|C|D|B|E', ['b', 'b', 'A|X|C|D|X|E']],
+  ['A|B|C|D|E|F', 'A|C|D|E|B|F', 'A|D|E|F', ['C', 'B', 'A|X|D|E|X|F']],
+  ['A|B|C|D|E', 'A|b|C|D|B|E', 'A|β|C|D|E', ['b', 'B', 'A|X|C|D|X|E']],
 ])
 
 testRows(

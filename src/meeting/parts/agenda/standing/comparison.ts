@@ -27,6 +27,12 @@ export const isAddition = ({ from, to }: Run): boolean => from === to
 
 export const isStriking = ({ start, end }: Run): boolean => start === end
 
+export const growthOf = (runs: readonly Run[]): number =>
+  runs.reduce((sum, { from, to, start, end }) => sum + end - start - (to - from), 0)
+
+export const positions = (from: number, to: number): number[] =>
+  Array.from({ length: to - from }, (_, n) => from + n)
+
 function outermostRun(before: readonly string[], after: readonly string[]): Run {
   let [from, to, end] = [0, before.length, after.length]
   while (from < Math.min(to, end) && before[from] === after[from]) from++
@@ -106,7 +112,11 @@ function stepsOf(run: Run, before: string[], after: string[]): Run[] {
 }
 
 /** Joins an addition with the reworded paragraph beside it, if it has taken words from that. */
-function withSplitsJoined(steps: readonly Run[], before: string[], after: string[]): Run[] {
+export function withSplitsJoined(
+  steps: readonly Run[],
+  before: readonly string[],
+  after: readonly string[],
+): Run[] {
   const isPartOf = (addition: Run, reworded: Run): boolean => {
     const rest = wordsIn(after.slice(reworded.start, reworded.end).join(' '))
     const lost = Array.from(wordsIn(before[reworded.from])).filter((word) => !rest.has(word))
@@ -130,3 +140,26 @@ export const compare = /* @__PURE__ */ remembered((earlier, later): Comparison =
   const steps = runs.flatMap((run) => stepsOf(run, before, after))
   return { before, after, steps, changes: withSplitsJoined(steps, before, after) }
 })
+
+function byKey(places: readonly number[], keys: readonly string[]): Map<string | undefined, number[]> {
+  const grouped = new Map<string | undefined, number[]>()
+  for (const place of places) {
+    const known = grouped.get(keys[place]) ?? []
+    known.push(place)
+    grouped.set(keys[place], known)
+  }
+  return grouped
+}
+
+/** The later position of each paragraph that was moved, by its earlier one: its words were struck as often as added. */
+export function movesIn({ before, after, steps }: Comparison): Map<number, number> {
+  const struck = steps.flatMap(({ from, to }) => positions(from, to))
+  const added = steps.flatMap(({ start, end }) => positions(start, end))
+  const addedByKey = byKey(added, after)
+  const moves = new Map<number, number>()
+  for (const [key, sources] of byKey(struck, before)) {
+    const targets = addedByKey.get(key) ?? []
+    if (targets.length === sources.length) sources.forEach((source, n) => moves.set(source, targets[n] ?? 0))
+  }
+  return moves
+}

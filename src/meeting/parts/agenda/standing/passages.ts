@@ -1,14 +1,18 @@
 // An amendment as the passages that it changes. Pages import this file, so it must import nothing server-only.
 
-import { type Amendment, placedIn } from './amended.ts'
 import { compare, isAddition, type Run, runsOf } from './comparison.ts'
 import type { Place } from './data.ts'
 import { markedPieces, type Piece } from './edits.ts'
 import { hasNumbers, isParagraph, type NumberedText, numbersOf, paragraphsOf } from './paragraphs.ts'
+import { placedIn } from './placing.ts'
 import { remembered } from './remembered.ts'
+import type { Amendment } from './since.ts'
 
 /** `numbers` are those of the paragraphs of `original`. */
 export type NumberedAmendment = Amendment & Readonly<{ numbers?: string | undefined }>
+
+/** A motion as it stands, and the amendments that were `carried` to make it so. */
+export type PresentMotion = NumberedText & Pick<Amendment, 'carried'>
 
 /** `place` is null in a text without numbers. An addition `follows` a paragraph, unless a passage shows that already. */
 export type Passage = Readonly<{
@@ -40,7 +44,7 @@ const runsByLine = /* @__PURE__ */ remembered((original, text): Run[] => {
 const stepsOf = ({ original = '', text, numbers }: NumberedAmendment): readonly Run[] =>
   numbers ? compare(original, text).steps : runsByLine(original, text)
 
-function placeOf({ from, to }: Run, numbers: readonly string[]): Place {
+export function placeOf({ from, to }: Run, numbers: readonly string[]): Place {
   const kind = to === 0 ? 'first' : from === to ? 'after' : from + 1 === to ? 'one' : 'several'
   return { kind, from: numbers[from] ?? '', to: numbers[to - 1] ?? '0' }
 }
@@ -78,11 +82,11 @@ function shortenedAround(pieces: readonly Piece[], context: number): Piece[] {
 /** By the start of each of an amendment's changes, the paragraph of the present text that stays before it. */
 function paragraphsBefore(
   amendment: Amendment,
-  present: NumberedText,
+  present: PresentMotion,
   context: number,
 ): Map<number, Passage['follows']> {
   const [paragraphs, numbers] = [paragraphsOf(present.text), numbersOf(present)]
-  const placed = placedIn(present.text, amendment)
+  const placed = placedIn(present.text, { ...amendment, carried: present.carried ?? [] })
   return new Map(
     placed.flatMap(({ from, start }, n) => {
       const [number, whole] = [numbers[from - 1], paragraphs[from - 1]]
@@ -100,7 +104,7 @@ function paragraphsBefore(
 export function passagesOf(
   amendment: NumberedAmendment,
   context = usualContext,
-  present?: NumberedText,
+  present?: PresentMotion,
 ): Passage[] {
   const { original = '', text } = amendment
   const marked = (before: string, after: string): Piece[] =>

@@ -1,5 +1,6 @@
 // Works carried amendments into a motion's text, for the desk, the screen and the minutes' comparison alike.
 
+import type { ItemOutcome } from '../data.ts'
 import { amendedMotion, type TreeItem } from '../tree.ts'
 import { asAmended, stepsIn } from './amended.ts'
 import type { Run } from './comparison.ts'
@@ -8,20 +9,24 @@ import { hasNumbers, type NumberedText } from './paragraphs.ts'
 
 type Amendment = { text: string; original?: string }
 
-type AgendaItem = TreeItem & Amendment & { title: string; numbers?: string; unconfirmed?: readonly number[] }
+type AgendaItem = TreeItem &
+  Amendment & { title: string; numbers?: string; unconfirmed?: readonly number[]; outcome?: ItemOutcome }
 
 /**
- * Applies each amendment once, in this order. `toWord` are those that a person has to word, as their paragraph has
- * changed or they give no whole text.
+ * Applies each amendment once, in this order, to a text that has the `confirmed` ones. `toWord` are those that a person
+ * has to word, as their paragraph has changed or they give no whole text.
  */
 export function workIn<Item extends Amendment>(
   motion: { title: string; text: string },
   amendments: readonly Item[],
+  confirmed: readonly Amendment[] = [],
 ): { text: string; toWord: Item[] } {
   let text = motion.text || motion.title
   const toWord: Item[] = []
-  for (const one of amendments) {
-    const amended = asAmended(text, one.original === '' ? { ...one, original: motion.title } : one)
+  for (const [n, one] of amendments.entries()) {
+    const original = one.original === '' ? motion.title : one.original
+    const carried = [...confirmed, ...amendments.slice(0, n)]
+    const amended = asAmended(text, { text: one.text, original, carried })
     if (amended === null) toWord.push(one)
     else text = amended
   }
@@ -34,9 +39,21 @@ export const unconfirmedOf = <Item extends { id: number }>(
   { unconfirmed = [] }: { unconfirmed?: readonly number[] },
 ): Item[] => unconfirmed.flatMap((id) => items.filter((one) => one.id === id))
 
+const confirmedOf = (items: readonly AgendaItem[], { id, unconfirmed = [] }: AgendaItem): AgendaItem[] =>
+  items.filter(
+    (one) => amendedMotion(one) === id && one.outcome?.verdict === 'carried' && !unconfirmed.includes(one.id),
+  )
+
+/** What the chair is asked to confirm. */
+export const withUnconfirmed = <Item extends AgendaItem>(
+  items: readonly Item[],
+  motion: Item,
+): { text: string; toWord: Item[] } =>
+  workIn(motion, unconfirmedOf(items, motion), confirmedOf(items, motion))
+
 /** A motion's text with all that was carried, whether the chair has confirmed that yet or not. */
 export const presentText = (items: readonly AgendaItem[], motion: AgendaItem): string =>
-  workIn(motion, unconfirmedOf(items, motion)).text
+  withUnconfirmed(items, motion).text
 
 /** The different texts on which a motion's amendments were moved. */
 function textsAmended(items: readonly AgendaItem[], { id }: AgendaItem): NumberedText[] {
@@ -58,7 +75,9 @@ export function numberedText(
       known = { text, numbers: renumbered(known, text, textsAmended(items, motion), steps) }
   }
   // By the amendments' own steps, or a paragraph that is added beside a struck one would take its number.
-  for (const amendment of unconfirmedOf(items, motion)) {
+  const unconfirmed = unconfirmedOf(items, motion)
+  for (const [n, one] of unconfirmed.entries()) {
+    const amendment = { ...one, carried: [...confirmedOf(items, motion), ...unconfirmed.slice(0, n)] }
     const text = asAmended(known.text, amendment)
     if (text !== null) follow(text, stepsIn(known.text, amendment))
   }

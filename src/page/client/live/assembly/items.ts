@@ -8,6 +8,7 @@ import {
 } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { unpacked } from '../../../../meeting/parts/agenda/standing/unpacked.ts'
 import type { NumberedText } from '../../../../meeting/parts/agenda/standing/paragraphs.ts'
+import type { PresentMotion } from '../../../../meeting/parts/agenda/standing/passages.ts'
 import { titleOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
 import { fold } from '../prepared.ts'
 
@@ -19,7 +20,7 @@ export type ShownWords = Pick<Item, 'text' | 'original'> &
   Partial<Pick<Item, 'kind'>> &
   NumberedText & {
     /** The long motion into which an open amendment would go. */
-    present?: NumberedText
+    present?: PresentMotion
   }
 
 /** Applies an update of items or their order to the agenda. */

@@ -38,6 +38,7 @@ import { textBeforeCorrection } from '../../../../meeting/voting/words.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
 import { amendedMotion, ancestorsOf, descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { compare } from '../../../../meeting/parts/agenda/standing/comparison.ts'
+import { keysOf } from '../../../../meeting/parts/agenda/standing/paragraphs.ts'
 import { jointTerms } from './joint.ts'
 import { counterMotionsOf, wholeOf } from '../../../../meeting/parts/agenda/standing/relations.ts'
 import { textToAmend, wordingOf } from '../../../../meeting/parts/agenda/standing/wording.ts'
@@ -439,7 +440,7 @@ function atAmended(state: State, item: Item, text: string): Actions {
 }
 
 function atOvertaken(state: State, phase: Extract<Phase, { type: 'overtaken' }>): Actions {
-  const { item, motion, present, text } = phase
+  const { item, motion, present, clashes, fields, text } = phase
   const fall: Action = {
     says: 'do.fall',
     values: { item: nameOf(item) },
@@ -452,7 +453,13 @@ function atOvertaken(state: State, phase: Extract<Phase, { type: 'overtaken' }>)
   if (compare(present, text).changes.length === 0)
     return { main: { says: 'wait.change' }, beside: fall, links }
   const reword: Command = { type: 'reword', item: item.id, text, original: present }
-  return { main: { says: 'do.reword', give: [reword] }, beside: fall, links }
+  const paragraphs = keysOf(present)
+  const unchanged = clashes.filter(
+    ({ from, to }, n) => keysOf(fields[n] ?? '').join('\n') === paragraphs.slice(from, to).join('\n'),
+  )
+  const main: Action = { says: 'do.reword', values: { n: unchanged.length }, give: [reword] }
+  const ask = { title: 'ask.unworded', more: 'ask.unwordedMore', yes: 'do.reword' } as const
+  return { main: unchanged.length > 0 ? { ...main, ask } : main, beside: fall, links }
 }
 
 /** A late vote for the last poll would count in this one, so the server lets some seconds pass. */

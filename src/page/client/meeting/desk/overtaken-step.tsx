@@ -1,7 +1,15 @@
-import type { JSX } from 'preact'
-import { asWorded } from '../../../../meeting/parts/agenda/standing/amended.ts'
+import { Fragment, type JSX } from 'preact'
+import { asWorded, withOnly } from '../../../../meeting/parts/agenda/standing/amended.ts'
+import {
+  hasNumbers,
+  type NumberedText,
+  numbersOf,
+} from '../../../../meeting/parts/agenda/standing/paragraphs.ts'
+import { placeOf } from '../../../../meeting/parts/agenda/standing/passages.ts'
+import type { PlacedChange } from '../../../../meeting/parts/agenda/standing/placing.ts'
 import { onSameParagraph } from '../../../../meeting/parts/agenda/standing/same-paragraph.ts'
 import { besideCarried, carriedAmendments } from '../../../../meeting/parts/agenda/standing/wording.ts'
+import { t as ballotTexts } from '../../ballot/texts.ts'
 import { rowsFor, Text } from '../../forms/terms/fields.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import type { State } from '../../live/state.ts'
@@ -11,12 +19,17 @@ import type { Phase } from './phase.ts'
 
 type OvertakenProps = Extract<Phase, { type: 'overtaken' }> & { state: State; onChange: Change }
 
+const labelOf = (clash: PlacedChange, motion: NumberedText): string =>
+  hasNumbers(motion)
+    ? `${ballotTexts('place', placeOf(clash, numbersOf(motion)))} · ${t('overtaken.field')}`
+    : t('overtaken.field')
+
 /**
  * An amendment whose paragraph has changed, for the chair to word against the present text, or to let fall.
  * No wording is proposed: only a person knows which of the carried words the mover wants to keep.
  */
 export function OvertakenStep({ state, onChange, ...phase }: OvertakenProps): JSX.Element {
-  const { item, motion, present, fields, text } = phase
+  const { item, motion, present, clashes, fields, text } = phase
   const all = carriedAmendments(state.agenda, motion)
   const carried = item.numbers ? onSameParagraph(all, item) : all
   function write(place: number, typed: string): void {
@@ -28,18 +41,22 @@ export function OvertakenStep({ state, onChange, ...phase }: OvertakenProps): JS
     <>
       <Heading over={[t('item.label', { label: item.label }), item.mover]} title={t('overtaken.title')} />
       <p>{t('overtaken.why', { n: carried.length, labels: t.list(carried.map(({ label }) => label)) })}</p>
-      <Wording item={item} />
-      {!motion.amended &&
-        fields.map((words, n) => (
-          <Text
-            key={n}
-            id={`overtaken-text-${n}`}
-            label={t('overtaken.field')}
-            rows={rowsFor(words)}
-            value={words}
-            onWrite={(typed) => write(n, typed)}
-          />
-        ))}
+      {motion.amended ? (
+        <Wording item={item} />
+      ) : (
+        clashes.map((clash, n) => (
+          <Fragment key={n}>
+            <Wording item={{ ...item, text: withOnly(item, clash.asMoved) }} />
+            <Text
+              id={`overtaken-text-${n}`}
+              label={labelOf(clash, motion)}
+              rows={rowsFor(fields[n] ?? '')}
+              value={fields[n] ?? ''}
+              onWrite={(typed) => write(n, typed)}
+            />
+          </Fragment>
+        ))
+      )}
       {text !== present && !motion.amended && (
         <Wording item={{ text, original: present, numbers: motion.numbers }} />
       )}

@@ -6,10 +6,16 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
-import { asWorded, isOvertaken, wordsAtClashes } from '../../../../meeting/parts/agenda/standing/amended.ts'
+import {
+  asWorded,
+  clashesIn,
+  isOvertaken,
+  wordsAtClashes,
+} from '../../../../meeting/parts/agenda/standing/amended.ts'
+import type { PlacedChange } from '../../../../meeting/parts/agenda/standing/placing.ts'
 import { amendedMotion } from '../../../../meeting/parts/agenda/tree.ts'
 import { besideCarried } from '../../../../meeting/parts/agenda/standing/wording.ts'
-import { presentText, unconfirmedOf, workIn } from '../../../../meeting/parts/agenda/standing/work-in.ts'
+import { presentText, withUnconfirmed } from '../../../../meeting/parts/agenda/standing/work-in.ts'
 import type { SilenceData } from '../../../../meeting/parts/sittings/data.ts'
 import type { MajorityAnswer } from '../../forms/terms/asked-majority.ts'
 
@@ -69,8 +75,16 @@ export type Phase =
   | { type: 'dividing'; item: Item; dividing: Dividing }
   /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
   | { type: 'amended'; item: Item; text: string; toWord: Item[] }
-  /** `text` is the motion's `present` text with the amendment's changes that still fit, and with the `fields` at the others. */
-  | { type: 'overtaken'; item: Item; motion: Item; present: string; fields: readonly string[]; text: string }
+  /** `text` is the motion's `present` text with the amendment's changes that still fit, and with the `fields` at its `clashes`. */
+  | {
+      type: 'overtaken'
+      item: Item
+      motion: Item
+      present: string
+      clashes: readonly PlacedChange[]
+      fields: readonly string[]
+      text: string
+    }
   | { type: 'review'; item: Item | undefined; review: Review }
   | { type: 'silent'; silence: Exclude<SilenceData, null>; minutes: number | null }
   | { type: 'voting'; poll: Poll }
@@ -105,7 +119,7 @@ export function isTieOpen(state: State): boolean {
 }
 
 function amendedOf({ agenda }: State, item: Item, wording: string | undefined): Phase {
-  const { text, toWord } = workIn(item, unconfirmedOf(agenda, item))
+  const { text, toWord } = withUnconfirmed(agenda, item)
   return { type: 'amended', item, text: wording ?? text, toWord }
 }
 
@@ -116,7 +130,16 @@ function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording'
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, amendment)) return null
   const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, amendment)
-  return { type: 'overtaken', item, motion, present, fields, text: asWorded(present, amendment, fields) }
+  const clashes = clashesIn(present, amendment)
+  return {
+    type: 'overtaken',
+    item,
+    motion,
+    present,
+    clashes,
+    fields,
+    text: asWorded(present, amendment, fields),
+  }
 }
 
 /** A question that the chair has not typed follows its item, as the text does: another officer may edit both. */

@@ -19,6 +19,7 @@ import {
   sendProbes,
   storeCodeKey,
   storeKey,
+  typingOf,
 } from './key-cookie.ts'
 import { addressWith, belowPrefix, codePaths, cookiePaths, findKeyPlace, type KeyPlace } from './places.ts'
 
@@ -42,7 +43,7 @@ const probedField = 'probed'
 
 /**
  * A page asks with it to `read` its key, or its `link` to be copied, or to `delete` its member's cookies, or only to `end` a code's.
- * Another origin would need a preflight request, which nothing answers.
+ * A key that comes only from a code is followed by a space and the id of its typing. Another origin would need a preflight request, which nothing answers.
  */
 const cookieHeader = 'plenum-cookie'
 
@@ -114,7 +115,11 @@ async function serveHandle(
   // Whoever has typed a code may be at a lent device, where a copied link would stay.
   if (wantsLink && !(hasOpenedLink(c, place.shown) && (await deps.isLasting({ ...place, shown: key }))))
     return c.body(null, 204, headers)
-  if (wantsKey) return isFromOwnPage(c, deps.publicUrl) ? c.text(key, 200, headers) : await c.notFound()
+  if (wantsKey) {
+    if (!isFromOwnPage(c, deps.publicUrl)) return await c.notFound()
+    const typing = typingOf(c, place.shown)
+    return c.text(typing === null ? key : `${key} ${typing}`, 200, headers)
+  }
   const token = formTokenOf(key)
   if (!isReading(c) && !isSame(c.req.query(tokenField) ?? '', token))
     return refuseRequest(c, 403, 'a change needs the key, or the token of a form', headers)

@@ -1,5 +1,5 @@
 // A browser keeps a key in a cookie, and has the key's handle in its addresses. The handle is a hash, so the server stores nothing.
-import { createHash } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import type { Context } from 'hono'
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie'
 import type { CookieOptions } from 'hono/utils/cookie'
@@ -13,6 +13,8 @@ export const maxSeconds = 400 * 86_400
 const probeSeconds: Readonly<Record<CookieKind, number>> = { secure: maxSeconds, plain: 60 }
 /** Holds the key of the last code that was typed. It has one name for all keys, so the next code replaces it. */
 const codeCookie = 'plenum-code'
+/** Tells each typing of a code from the last. It opens nothing, so it is never deleted. */
+const typingCookie = 'plenum-typing'
 
 const digestOf = (purpose: string, key: string): string =>
   createHash('sha512').update(`${purpose} ${key}`).digest('base64url')
@@ -40,6 +42,12 @@ function keyIn(c: Context, cookie: string, handle: string): string {
 export const hasOpenedLink = (c: Context, handle: string): boolean => keyIn(c, handle, handle) !== ''
 
 export const hasTypedCode = (c: Context, key: string): boolean => keyIn(c, codeCookie, handleOf(key)) !== ''
+
+/** The id of the typing by which the browser has this handle's key; null if it has opened the link. */
+export function typingOf(c: Context, handle: string): string | null {
+  if (hasOpenedLink(c, handle)) return null
+  return getCookie(c, typingCookie, 'secure') ?? getCookie(c, typingCookie) ?? 'unknown'
+}
 
 export type SentKey = Readonly<{ key: string; kind: CookieKind }>
 
@@ -89,9 +97,13 @@ export function deleteKey(c: Context, key: string, paths: readonly string[], onl
     for (const kind of only ? [only] : kinds) deleteCookie(c, handleOf(key), optionsOf(kind, path))
 }
 
-/** The cookie ends with the browser's session. */
+/** The cookies end with the browser's session. */
 export function storeCodeKey(c: Context, key: string, kind: CookieKind, paths: readonly string[]): void {
-  for (const path of paths) setCookie(c, codeCookie, key, optionsOf(kind, path))
+  const typing = randomUUID()
+  for (const path of paths) {
+    setCookie(c, codeCookie, key, optionsOf(kind, path))
+    setCookie(c, typingCookie, typing, optionsOf(kind, path))
+  }
 }
 
 export function deleteCodeKey(c: Context, paths: readonly string[]): void {

@@ -18,13 +18,17 @@ export const hasHandle = (address = location.pathname): boolean => handlePattern
 /** A part takes this from its page's hooks.ts, because a copy of its own would not have the key. */
 export const withKey = (address: string, key = ownKey): string => address.replace(handlePattern, key)
 
-/** A page awaits this before it starts. */
-export async function loadOwnKey(): Promise<void> {
-  if (!hasHandle()) return
-  const key = await awaitQuietly(async (failed) => {
+/** A page awaits this before it starts. If the key comes only from a typed code, it returns the id of that typing. */
+export async function loadOwnKey(): Promise<string | undefined> {
+  if (!hasHandle()) return undefined
+  const answer = await awaitQuietly(async (failed) => {
     const early = (await Promise.race([window.earlyKey, pause(againMs)])) ?? ''
-    return /^[\w-]{54}$/.test(early) ? early : await askAboutCookie(location.pathname, 'read', failed)
+    return /^[\w-]{54}( [\w-]+)?$/.test(early)
+      ? early
+      : await askAboutCookie(location.pathname, 'read', failed)
   })
   // Without its cookie the page has come from the browser's cache. The server's own answer asks for the link.
-  ownKey = key ?? (await new Promise<never>(() => location.reload()))
+  const [key = '', typing] = (answer ?? (await new Promise<never>(() => location.reload()))).split(' ')
+  ownKey = key
+  return typing
 }

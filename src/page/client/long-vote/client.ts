@@ -23,6 +23,8 @@ export class VoteClient {
   data: VoteData | null = null
   /** `dead`: the server does not know the link. */
   trouble: 'away' | 'dead' | null = null
+  /** The last vote that was given to be encrypted and sent. It resolves with whether that is stored. */
+  casting: Promise<boolean> | undefined
   readonly #link: string
   readonly #changed: () => void
   /** How far the server's clock is ahead of the monotonic one. */

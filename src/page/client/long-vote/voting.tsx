@@ -91,7 +91,8 @@ export function Voting(given: VoteProps): JSX.Element {
   }
   const send = async (): Promise<void> => {
     if (signed === 'checking') return sending.refuse({ code: 'unchecked' })
-    if (await (isSecret ? sendBallot() : sendAnswers())) keep(noDraft)
+    client.casting = isSecret ? sendBallot() : sendAnswers()
+    if (await client.casting) keep(noDraft)
     go(null)
   }
   const review = (): void => {

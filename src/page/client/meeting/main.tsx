@@ -1,9 +1,12 @@
 // This import comes first: the others wait for the page's texts.
-import { client, vault } from './start.ts'
+import { client, typing, vault } from './start.ts'
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { readersTag } from '../kit/language.ts'
+import { pause } from '../kit/request.ts'
+import { leaveWithCode } from '../kit/typed-code.ts'
 import { App } from './app.tsx'
+import { isSendingVote } from './unsent.ts'
 import { ToolsContext } from '../live/hooks.ts'
 import { Caller } from '../live/caller.ts'
 import { t } from '../live/texts.ts'
@@ -29,3 +32,8 @@ if (page)
     </ToolsContext.Provider>,
     page,
   )
+if (page && typing)
+  leaveWithCode(async () => {
+    render(null, page)
+    while (isSendingVote(client.state, vault)) await pause(500)
+  })

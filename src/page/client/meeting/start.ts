@@ -8,7 +8,7 @@ import { MeetingClient } from '../live/client.ts'
 // This runs before the page has its texts, so that the server answers while they load and a slow phone starts up.
 // Nothing that is imported here may have words.
 
-await loadOwnKey()
+export const typing = await loadOwnKey()
 
 export const vault = openVault(withKey(pagePath))
 export const client = new MeetingClient(socketAddress(withKey(pagePath)), vault, localDay)

@@ -1,6 +1,7 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { loadOwnKey } from '../kit/key.ts'
+import { leaveWithCode } from '../kit/typed-code.ts'
 import { pagePath } from '../live/addresses.ts'
 import { isSaved, TellerClient } from './client.ts'
 import { LinkForm } from './link-form.tsx'
@@ -16,7 +17,7 @@ function open(link: string): void {
   client.start()
 }
 
-await loadOwnKey()
+if (await loadOwnKey()) leaveWithCode(() => page.remove())
 document.documentElement.lang = t.language
 keepFocus()
 if (isSaved) render(<LinkForm onLink={open} />, page)

@@ -1,9 +1,7 @@
 // Searches every byte of a data folder for what a count says it has deleted.
 import assert from 'node:assert/strict'
-import { readdir, readFile } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { gunzipSync } from 'node:zlib'
 import { localOptions } from '../../src/db/local/address.ts'
 import { findCluster, launch } from '../../src/db/local/cluster.ts'
 import { openPool } from '../../src/db/pool.ts'
@@ -19,6 +17,7 @@ import { makeLongVote } from '../support/long-vote.ts'
 import { enterPost, totals } from '../support/postal.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { restore } from '../support/restore.ts'
+import { searchFolder, type Secrets } from '../support/search-folder.ts'
 import { startSecretBallot } from '../support/secret-ballot-meeting.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -40,21 +39,7 @@ const names = ['Ada', 'Bo', 'Cy', 'Di', 'Ed'].map((name) => ({ name }))
 const members = await club.addMembers(names)
 const [ada, bo, cy, di] = members
 
-/** By each secret's name, the files that have it in one of its forms. */
-async function search(secrets: Record<string, (Buffer | string)[]>): Promise<Record<string, string[]>> {
-  const found = Object.fromEntries(Object.keys(secrets).map((name) => [name, []]))
-  for (const entry of await readdir(folder.path, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue
-    const path = join(entry.parentPath, entry.name)
-    // The server may delete one meanwhile.
-    const stored = await readFile(path).catch(() => null)
-    if (!stored) continue
-    const bytes = path.endsWith('.plenum') ? gunzipSync(stored) : stored
-    for (const [name, forms] of Object.entries(secrets))
-      if (forms.some((form) => bytes.includes(form))) found[name].push(relative(folder.path, path))
-  }
-  return found
-}
+const search = (secrets: Secrets) => searchFolder(folder.path, secrets)
 
 /** The values of a table's last row, as its file has them. The table must have one page. */
 async function lastRowOf(table: string): Promise<Buffer> {
@@ -219,6 +204,7 @@ test("the restore of a backup from a meeting's ballot aborts it, and the minutes
   const { text } = await signedMinutes(vote)
   assert.doesNotMatch(text, /An officer stopped/)
   assert.match(text, /The secret ballot on “Discharge the board\?” has no result. The server was restored/)
+  assert.match((await vote.minutes('minutes.txt?form=short')).text, /so lacks its ballots/)
 })
 
 test("an upgrade removes the statistics of secret columns, and has earlier votes' tables rewritten", async (t) => {

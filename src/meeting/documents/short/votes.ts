@@ -17,6 +17,7 @@ import { asides, type Block, cautions } from '../minutes/block.ts'
 import { groupsOf } from '../minutes/named-votes.ts'
 import { listedNominees } from '../minutes/nominees.ts'
 import { nameByPlaces } from '../minutes/changes.ts'
+import { incidentTexts } from '../warnings/sentences.ts'
 import { withNumbersCited } from './amendments.ts'
 import { questionOnAmended } from '../minutes/titles.ts'
 import { answerText } from '../minutes/verdict.ts'
@@ -56,8 +57,10 @@ function opponentTexts({ poll }: Vote, { facts, t }: ShortWording): string[] {
 }
 
 /** A vote that has no outcome: it was cancelled, still runs, or had no rules. */
-function undecidedText({ poll }: Vote, { t, short }: ShortWording): string {
-  const { question, answers, tally, ending } = poll
+function undecidedText({ poll }: Vote, { t, short, facts }: ShortWording): string {
+  const { id, question, answers, tally, ending } = poll
+  if (facts.incidents?.some((one) => one.type === 'urnLost' && one.poll === id))
+    return incidentTexts(t.language)('urnLost', { question })
   if (ending === null || ending === 'aborted')
     return short(ending === null ? 'running' : 'cancelled', { question })
   const counts = answers

@@ -41,8 +41,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   secretsAtHand?(sql: ISql): Promise<string | null>
   /** Where those secrets are. */
   fleeting?: Fleeting
-  /** Called in every restore, to end what cannot go on without them. */
-  mendRestored?(tx: TransactionSql): Promise<void>
+  /** Called in every restore, to end what cannot go on without them. Returns a line for the operator about each. */
+  mendRestored?(tx: TransactionSql): Promise<string[]>
   /** The automatic backups of these times are deleted once a later one is safe. */
   secretPeriods?(sql: ISql): Promise<SecretPeriod[]>
   /** A text that changes when something is finished that deserves a backup. */
@@ -193,6 +193,8 @@ export type Upkeep = Readonly<{
   /** Whether the database is read-only, or has just failed to write for another cause than a full disk. */
   takesNoWrites(): boolean
   acceptKey(): Promise<void>
+  /** Whether data that a rebuild has set aside may hold a vote's secrets. */
+  hasOldSecrets(): Promise<boolean>
   /** Takes an administrator's word that the backups of `undeletable` are gone from this place. */
   confirmDeleted(tx: ISql, place: 'local' | 'offsite'): Promise<void>
   /** Why off-site backups cannot be relied on; null if they can, or no place is set. */

@@ -9,6 +9,7 @@ import { majorOf } from '../db/local/cluster.ts'
 import { LocalPostgres } from '../db/local/local-postgres.ts'
 import { currentBackup, positionOf, readSeal, type Seal, writeSeal } from '../db/local/seal.ts'
 import { describeError } from '../db/pool.ts'
+import { readOwedRewrites } from '../db/rewrite.ts'
 import { lacksAll } from '../db/rights.ts'
 import { SetupError } from '../db/schema.ts'
 import { doors } from '../doors.ts'
@@ -32,7 +33,7 @@ import {
 import type { Config } from './settings/config.ts'
 import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
 import { hasOrganisers, type Known } from './restored.ts'
-import { Rewrites } from './rewrites.ts'
+import { isBallotRunning, Rewrites } from './rewrites.ts'
 
 const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help all" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
@@ -203,9 +204,12 @@ async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Om
     for (let tries = 0; tries < 3; tries++) {
       const made = await backups.atStop()
       if (!made?.isComplete) break
+      // An older release's tables have no list of owed rewrites.
+      const owed = await readOwedRewrites(sql).catch(() => null)
+      const isClean = made.isClean && owed?.length === 0
       const before = position
       position = await positionOf(sql)
-      if (position === before) return { backup: made.path, position }
+      if (position === before) return { backup: made.path, position, isClean }
     }
     return null
   })
@@ -232,11 +236,17 @@ export async function runRebuild(
       }
     }
     // If the old version is gone, opening it is all that is needed.
-    await (await openFolder(config, 'rebuild', deps)).close(deps.backups)
+    const opened = await openFolder(config, 'rebuild', deps)
+    const isBallotOn = await withDatabase(config, isBallotRunning).finally(() => opened.close(deps.backups))
     if ((await majorOf(cluster)) === target.major)
       return {
         ok: true,
         text: `the folder runs on PostgreSQL ${target.major}, the newest that this machine has`,
+      }
+    if (isBallotOn)
+      return {
+        ok: false,
+        text: "Nothing has been changed. A meeting's secret ballot is under way, and no backup holds its ballots. Start Plenum, and rebuild once the chair has ended or cancelled it",
       }
     const backup = await currentBackup(cluster)
     if (backup === null) return { ok: false, text: await describeLoss(config, target) }

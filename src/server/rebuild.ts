@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { readdir, realpath, rename, rm } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { listShelved } from './backup-shelf.ts'
 import { exists, serverAccount } from '../db/local/account.ts'
@@ -18,6 +18,7 @@ import { isAlive } from '../edge/process/processes.ts'
 import { syncFolder } from '../edge/files/write-file.ts'
 import type { Outcome } from '../hub/door.ts'
 import { runRestore } from './backup.ts'
+import { deleteIfSecret } from './old-data.ts'
 import type { Config } from './settings/config.ts'
 import { backupsName, postgresName } from './settings/folder-defaults.ts'
 import type { Known } from './restored.ts'
@@ -81,7 +82,7 @@ export async function describeLoss(config: FolderConfig, { major }: Binaries): P
   if (!newest || all.some(({ owner }) => owner !== newest.owner))
     return `${unchanged} Plenum knows no backup of this folder. With one of yours, this moves it to PostgreSQL ${major}, and loses all that was done after the backup:\n  ${commandOn(config.data, 'rebuild', 'FILE')}`
   const until = await lastWritten(join(config.data, postgresName))
-  return `${unchanged} No backup is known to hold everything, as after a crash or a stop during a secret vote. The newest is of ${newest.made.toISOString()}, and the database was last written at ${until.toISOString()}. This moves the folder to PostgreSQL ${major}, and loses what was done between those times:\n  ${commandOn(config.data, 'rebuild', newest.path)}`
+  return `${unchanged} No backup is known to hold everything, as after a crash or a stop during a meeting's secret ballot. The newest is of ${newest.made.toISOString()}, and the database was last written at ${until.toISOString()}. This moves the folder to PostgreSQL ${major}, and loses what was done between those times, and the whole of a meeting's secret ballot that was under way:\n  ${commandOn(config.data, 'rebuild', newest.path)}`
 }
 
 /** @throws SetupError that says how to install one */
@@ -145,7 +146,10 @@ export async function rebuild(
   for (const name of await readdir(folder))
     if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
   const what = major === target.major ? 'been rebuilt' : `moved from PostgreSQL ${major} to ${target.major}`
-  return `the folder has ${what}, with the data of ${backup}. The old files are in ${old}: delete them once you have seen that all is well${known === 'current' ? '' : `\n${restored.text}`}`
+  const left = (await deleteIfSecret(old, resolve(backup)))
+    ? "The old data is deleted, since that backup has all of it, and its files may have held a vote's secrets"
+    : `The old files are in ${old}: delete them once you have seen that all is well`
+  return `the folder has ${what}, with the data of ${backup}. ${left}${known === 'current' ? '' : `\n${restored.text}`}`
 }
 
 const remove = (path: string): Promise<void> =>

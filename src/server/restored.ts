@@ -46,11 +46,12 @@ export async function settleRestore(
   head: Head,
   known: Known,
 ): Promise<{ keepsDomain: boolean; notes: string[] }> {
-  for (const schema of schemas) await schema.mendRestored?.(tx)
+  const ended: string[] = []
+  for (const schema of schemas) ended.push(...((await schema.mendRestored?.(tx)) ?? []))
   // The backup cannot know which of these were deleted after it. The next listing of each place tells.
   await tx`delete from plenum.secret_backup`
   // Without organisers there are no votes in a backup, and nobody could end the time as a copy.
-  if (known === 'current' || !(await hasOrganisers(tx))) return { keepsDomain: true, notes: [] }
+  if (known === 'current' || !(await hasOrganisers(tx))) return { keepsDomain: true, notes: ended }
   const since = await markCopy(tx, head.made, known === 'copy' ? null : await takeoverUrlOf(tx, head))
   const unfinished: Unfinished[] = []
   for (const schema of schemas) unfinished.push(...((await schema.unfinished?.(tx, since)) ?? []))
@@ -65,6 +66,7 @@ export async function settleRestore(
   const notes = [
     `everything since ${since} is lost; links and organisers that were withdrawn since then work again`,
     ...unfinished.map(({ text }) => `  ${text}`),
+    ...ended,
     'minutes lack the corrections, approvals and supplements that were added since then',
     ...(isCopy ? [await describeCopy(tx)] : []),
   ]

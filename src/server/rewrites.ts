@@ -22,6 +22,12 @@ const ballotWaitMs = 3_600_000
 const looksAfterFailure = 60
 const lockTimeoutState = '55P03'
 
+/** Whether a meeting's secret ballot is under way. */
+export async function isBallotRunning(sql: ISql): Promise<boolean> {
+  const reasons = await Promise.all(doors.map(async ({ schema }: Door) => await schema.secretsAtHand?.(sql)))
+  return reasons.some(Boolean)
+}
+
 /** Rewrites the tables from which a vote's secrets were deleted, and in a data folder clears the write-ahead log. */
 export class Rewrites {
   readonly #config: Config
@@ -69,9 +75,7 @@ export class Rewrites {
 
   async #rewriteOwed(sql: ISql): Promise<string | null> {
     await releaseRewrites(sql)
-    const isBallotOn = (
-      await Promise.all(doors.map(async ({ schema }: Door) => await schema.secretsAtHand?.(sql)))
-    ).some(Boolean)
+    const isBallotOn = await isBallotRunning(sql)
     const due = (await readOwedRewrites(sql)).filter(
       ({ state, ageMs }) => state === 'ready' && (!isBallotOn || ageMs > ballotWaitMs),
     )

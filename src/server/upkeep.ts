@@ -15,6 +15,7 @@ import { copyWords, isCopy } from '../db/backup/restored.ts'
 import { troubleOf } from './offsite/plan.ts'
 import { sendIfDue } from './offsite/send.ts'
 import { confirmDeleted, type PlaceKind, readKeptBackups, replacementMs } from './kept-backups.ts'
+import { listOldSecrets } from './old-data.ts'
 import { Rewrites } from './rewrites.ts'
 import { type Offsite, readOffsite } from './offsite/store.ts'
 
@@ -62,6 +63,8 @@ export class Caretaker implements Upkeep {
     const ignore = (): void => undefined
     this.#running = (async () => {
       await this.#tellCopy(sql).catch(ignore)
+      for (const folder of await this.#oldSecrets().catch(() => []))
+        this.#deps.log({ level: 'warn', event: 'oldDataKept', folder })
       if (!signal.aborted) await backups.begin(sql).catch(ignore)
       while (await wait(this.#config.pollMs * pollsPerLook, true, { signal }).catch(() => false)) {
         await this.#tellDisk()
@@ -146,6 +149,15 @@ export class Caretaker implements Upkeep {
         reason: `it may still be in ${location}`,
       })
     this.#toldKept = kept.map(({ name }) => name)
+  }
+
+  async #oldSecrets(): Promise<string[]> {
+    const { data } = this.#config
+    return data === null ? [] : await listOldSecrets(data)
+  }
+
+  async hasOldSecrets(): Promise<boolean> {
+    return (await this.#oldSecrets()).length > 0
   }
 
   async confirmDeleted(tx: ISql, place: PlaceKind): Promise<void> {

@@ -64,6 +64,7 @@ const kinds = {
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
   undeletable: { isMailed: true },
+  oldData: { isMailed: true },
   backups: { isMailed: true },
   offsite: { isMailed: true },
   webhook: { isMailed: true },

@@ -57,6 +57,7 @@ async function ofServer(deps: Deps): Promise<Found> {
       occurrence: `${undeletable} ${month}`,
       values: { place: undeletable },
     },
+    (await deps.upkeep.hasOldSecrets()) && { kind: 'oldData', occurrence: month },
     backups === 'failing' && { kind: 'backups', occurrence: lastBackup ?? '' },
     offsite?.isFailing && { kind: 'offsite', occurrence: offsite.last ?? '' },
     webhook && {

@@ -10,7 +10,13 @@ import * as v from 'valibot'
 import { writeWhole } from '../../edge/files/write-file.ts'
 import { exists } from './account.ts'
 
-const Seal = v.object({ backup: v.string(), position: v.string(), control: v.string() })
+const Seal = v.object({
+  backup: v.string(),
+  position: v.string(),
+  control: v.string(),
+  /** Whether PostgreSQL's files were free of votes' secrets, also of deleted ones. */
+  isClean: v.optional(v.boolean(), false),
+})
 export type Seal = v.InferOutput<typeof Seal>
 
 const sealName = 'backup.json'
@@ -31,30 +37,47 @@ const isShutDown = async (cluster: string): Promise<boolean> =>
   !(await exists(join(cluster, 'data', 'postmaster.pid')))
 
 /** To be called once PostgreSQL has stopped, if nothing was written since the backup. */
-export async function writeSeal(cluster: string, { backup, position }: Omit<Seal, 'control'>): Promise<void> {
+export async function writeSeal(
+  cluster: string,
+  { backup, position, isClean }: Omit<Seal, 'control'>,
+): Promise<void> {
   const control = await controlOf(cluster)
   if (!(await isShutDown(cluster))) return
   // A backup in the data folder moves with it.
   const inside = relative(dirname(cluster), backup)
-  const seal: Seal = { backup: inside.startsWith('..') ? backup : inside, position, control }
+  const seal: Seal = { backup: inside.startsWith('..') ? backup : inside, position, control, isClean }
   await writeWhole(join(cluster, sealName), [JSON.stringify(seal)], { replace: true, asFolder: true })
 }
 
-/** The last seal; null if there is none, or its backup is gone. */
-export async function readSeal(cluster: string): Promise<Seal | null> {
+async function parseSeal(cluster: string): Promise<Seal | null> {
   try {
-    const seal = v.parse(Seal, JSON.parse(await readFile(join(cluster, sealName), 'utf8')))
-    const backup = resolve(dirname(cluster), seal.backup)
-    return (await exists(backup)) ? { ...seal, backup } : null
+    return v.parse(Seal, JSON.parse(await readFile(join(cluster, sealName), 'utf8')))
   } catch {
     return null
   }
 }
 
+const isUnbroken = async (cluster: string, { control }: Seal): Promise<boolean> =>
+  control === (await controlOf(cluster)) && (await isShutDown(cluster))
+
+/** The last seal; null if there is none, or its backup is gone. */
+export async function readSeal(cluster: string): Promise<Seal | null> {
+  const seal = await parseSeal(cluster)
+  if (!seal) return null
+  const backup = resolve(dirname(cluster), seal.backup)
+  return (await exists(backup)) ? { ...seal, backup } : null
+}
+
 /** The path of a backup that holds all of this PostgreSQL's data; null if none is known to. */
 export async function currentBackup(cluster: string): Promise<string | null> {
   const seal = await readSeal(cluster)
-  return seal?.control === (await controlOf(cluster)) && (await isShutDown(cluster)) ? seal.backup : null
+  return seal && (await isUnbroken(cluster, seal)) ? seal.backup : null
+}
+
+/** Whether this stopped PostgreSQL's files are known to hold no vote's secrets. */
+export async function isKnownClean(cluster: string): Promise<boolean> {
+  const seal = await parseSeal(cluster)
+  return seal !== null && seal.isClean && (await isUnbroken(cluster, seal))
 }
 
 /** When PostgreSQL last wrote to its log of changes. */

@@ -125,6 +125,10 @@ export const serverEvents = {
       reason: 'text',
     },
   ),
+  oldDataKept: warn(
+    "[the data that a rebuild has set aside](../operator/folder.md#the-old-files) may hold a vote's secrets. Delete this folder once you need nothing from it",
+    { folder: 'text' },
+  ),
   tablesRewritten: info(
     "what a count has deleted is [gone from these tables' files](../operator/secret-votes.md#after-the-count)",
     { tables: 'text' },

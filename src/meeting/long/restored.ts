@@ -117,7 +117,7 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
 }
 
 /** An automatic backup has neither the keys nor the urn of a meeting's ballot, so that ballot cannot go on. */
-export async function abortKeylessBallots(tx: TransactionSql): Promise<void> {
+export async function abortKeylessBallots(tx: TransactionSql): Promise<string[]> {
   const ballots = await tx<{ id: number; meeting: number; question: string }[]>`
     select id, meeting_id meeting, question from plenum.poll join plenum.ballot_key on poll_id = id
     where ended_at is null and private_key is null`
@@ -128,4 +128,8 @@ export async function abortKeylessBallots(tx: TransactionSql): Promise<void> {
     })
     await recordIncident(tx, meeting, { type: 'urnLost', poll: id, question })
   }
+  return ballots.map(
+    ({ meeting, question }) =>
+      `the secret ballot on ${JSON.stringify(question)} is aborted, as the backup lacks its ballots: meeting ${meeting} has to hold it again`,
+  )
 }

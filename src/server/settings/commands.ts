@@ -115,7 +115,7 @@ export const commands: readonly Command[] = [
     args: '[FILE]',
     help: "move the folder of -data to the machine's newest PostgreSQL",
     manual:
-      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore.",
+      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files unless they may hold a vote's secrets and the backup has all their data. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore.",
     flags: { real, copy, key },
   },
   ...doorCommands,

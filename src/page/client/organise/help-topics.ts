@@ -87,6 +87,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   motion: 'chair/prepare#write-the-agenda',
   mailSlow: 'organiser/invitations#invite-by-e-mail',
   undeletable: 'organiser/starting#keep-a-backup',
+  oldData: 'organiser/starting#keep-a-backup',
   backups: 'organiser/starting#keep-a-backup',
   offsite: 'organiser/starting#keep-a-backup',
   noCopy: 'organiser/starting#keep-a-backup',

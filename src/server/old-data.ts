@@ -1,0 +1,29 @@
+// The data that a rebuild has set aside. No count reaches it, so it would keep a vote's secrets for good.
+
+import { readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { exists } from '../db/local/account.ts'
+import { currentBackup, isKnownClean } from '../db/local/seal.ts'
+
+/**
+ * Deletes the data in `old` if it may hold secrets, and `restored` is a backup with all of it. A PostgreSQL that runs has no
+ * such backup. The folder stays, since its name tells another process that this rebuild is done. Returns whether the data is gone.
+ */
+export async function deleteIfSecret(old: string, restored: string): Promise<boolean> {
+  if ((await currentBackup(old)) !== restored || (await isKnownClean(old))) return false
+  const data = join(old, 'data')
+  // What cannot be deleted is reported.
+  await rm(data, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined)
+  return !(await exists(data))
+}
+
+/** The folders with old data that may hold a vote's secrets. They may also hold what no backup has, so a person has to delete them. */
+export async function listOldSecrets(folder: string): Promise<string[]> {
+  const found: string[] = []
+  for (const name of await readdir(folder).catch(() => [])) {
+    const old = join(folder, name)
+    if (name.startsWith('postgres.old-') && (await exists(join(old, 'data'))) && !(await isKnownClean(old)))
+      found.push(old)
+  }
+  return found
+}

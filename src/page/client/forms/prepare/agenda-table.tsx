@@ -9,6 +9,7 @@ import { memo } from '../../kit/memo.ts'
 import { Changes } from '../../kit/changes.tsx'
 import { droppedAs, indentOf, type Item } from '../../live/assembly/items.ts'
 import type { Assembly } from '../../live/assembly/protocol.ts'
+import { isHeadingOfOffices } from './offices.ts'
 import { proposedTerms } from '../terms/contested.ts'
 import { termsOf } from '../terms/terms.ts'
 import { useTools } from '../../live/hooks.ts'
@@ -45,6 +46,17 @@ function needsOf(
   if (isRanked(election?.method)) return t('table.ranked')
   const found = majorityFor(rules, { ...draft, kind, majority, ...(election && { election }) })
   return found ? shareName(found) : found === null ? t('table.most') : t('table.unknown')
+}
+
+function termsInRow(state: State, item: Item): Pick<RowProps, 'isSecret' | 'barred' | 'needs'> {
+  if (isHeadingOfOffices(state.agenda, item)) return { isSecret: false, barred: 0, needs: '' }
+  const { assembly } = state
+  const terms = termsOf(item, state)
+  return {
+    isSecret: isSecretBallot(proposedTerms(terms, item, state)),
+    barred: terms.barred?.length ?? 0,
+    needs: assembly && hasVote(item) && !isLeftToChair(state, item) ? needsOf(terms, assembly) : '',
+  }
 }
 
 const Row = memo(function Row({
@@ -122,7 +134,6 @@ const isListed = ({ proposed }: Item): boolean => !proposed
 /** The agenda with what each vote will be like. An item takes all under it along when it is moved. */
 export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps['onEdit'] }): JSX.Element {
   const { client } = useTools()
-  const { assembly } = state
   const items = state.agenda.filter(isListed)
   const onMove = useCallback<RowProps['onMove']>((id, by) => {
     const { agenda, phase } = client.state
@@ -157,13 +168,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
             indent={indentOf(items, item)}
             relation={relationOf(items, item)}
             wording={state.details.unseen?.includes('agenda') ? wordingOf(item) : ''}
-            isSecret={isSecretBallot(proposedTerms(termsOf(item, state), item, state))}
-            barred={termsOf(item, state).barred?.length ?? 0}
-            needs={
-              assembly && hasVote(item) && !isLeftToChair(state, item)
-                ? needsOf(termsOf(item, state), assembly)
-                : ''
-            }
+            {...termsInRow(state, item)}
             isFirst={siblings.get(item.parent)?.first === item}
             isLast={siblings.get(item.parent)?.last === item}
           />

@@ -35,7 +35,7 @@ import { type Changed, reconcileItem } from './reconcile-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
 import { RecommendationFields } from './recommendation.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
-import { officesUnder } from './offices.ts'
+import { isHeadingOfOffices, officesUnder } from './offices.ts'
 import { OfficesForm } from './offices-form.tsx'
 import { editedAgainstKept, withKeptTerms } from '../terms/next-terms.ts'
 
@@ -199,6 +199,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const prepared = termsOf({ ...item, draft }, state)
   const terms = changed.draft ? (typed ?? prepared) : withKeptTerms(state, known, prepared)
   const isElection = kind === 'election' && item.state !== 'done'
+  const hasTerms = hasVote(item) && !isHeadingOfOffices(state.agenda, item)
   const isRewordedLate =
     state.meeting?.state === 'open' && kind === 'motion' && known.text !== '' && item.text !== known.text
   const store = async (): Promise<void> => {
@@ -232,7 +233,14 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   const isUntouched = Object.keys(form.changed).length === 0
   if (adding === 'subItem') return <SubItemForm state={state} parent={known} onClose={back} />
   if (adding === 'offices')
-    return <OfficesForm state={state} heading={known} onClose={back} onSaved={isUntouched ? onClose : back} />
+    return (
+      <OfficesForm
+        state={state}
+        heading={{ ...known, draft }}
+        onClose={back}
+        onSaved={isUntouched ? onClose : back}
+      />
+    )
   if (known.voted)
     return (
       <Panel {...{ title, onClose, save }} draft={form}>
@@ -359,7 +367,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               onChange={(isOn) => change({ draft: isOn ? ownDraft(terms, item, state) : null })}
             />
           )}
-          {hasVote(item) && (
+          {hasTerms && (
             <TermsForm
               id={`item-${id}`}
               {...{ state, item, terms }}
@@ -370,7 +378,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               }}
             />
           )}
-          {hasVote(item) && <AllowSecret state={state} />}
+          {hasTerms && <AllowSecret state={state} />}
           {(kind === 'motion' || kind === 'amendment') && (
             <RecommendationFields item={item} onChange={change} />
           )}

@@ -6,7 +6,7 @@ import { maxNames } from '../../../../meeting/voting/marks.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
 import { fold } from '../../live/prepared.ts'
-import type { Command } from '../../live/protocol.ts'
+import type { Command, Draft } from '../../live/protocol.ts'
 import { blankTerms, withKind, withSeats } from '../terms/terms.ts'
 import type { Candidacy } from './candidates.tsx'
 
@@ -19,6 +19,10 @@ export const officesUnder = (agenda: readonly Item[], heading: Item): Item[] =>
       kind === 'election' && !proposed && state !== 'withdrawn' && state !== 'postponed',
   )
 
+/** An election with offices is only their heading, so terms of its own would apply to nothing. */
+export const isHeadingOfOffices = (agenda: readonly Item[], item: Item): boolean =>
+  item.kind === 'election' && officesUnder(agenda, item).length > 0
+
 export const seatsOf = ({ title, seats }: NewOffice): number => seats ?? Math.min(seatsIn(title), maxNames)
 
 export const isBlank = ({ title, candidates }: NewOffice): boolean =>
@@ -30,20 +34,30 @@ export function repeatedTitle(offices: readonly Readonly<{ title: string }>[]): 
   return titles.find((title, n) => titles.indexOf(title) < n)
 }
 
+/** An office starts with the terms of its heading, which is not put itself. Null leaves it all to the usual ones. */
+function draftOf(heading: Item, office: NewOffice, rules: Rules | undefined): Draft | null {
+  const { office: _, ...prepared } = (heading.draft ?? {}) as Partial<Draft>
+  if (prepared.election) return withSeats({ ...prepared, question: '' } as Draft, seatsOf(office), rules)
+  return seatsOf(office) === seatsIn(office.title)
+    ? null
+    : withSeats(withKind(blankTerms(), 'election', rules), seatsOf(office), rules)
+}
+
 /** One command, so that all of them are added or none. */
 export function addingOffices(
   heading: Item,
   offices: readonly NewOffice[],
   rules: Rules | undefined,
 ): Command {
-  const items = offices.map((office) => ({
-    title: office.title,
-    text: '',
-    kind: 'election' as const,
-    people: { candidates: office.candidates.map(({ user, name }) => user ?? name) },
-    ...(seatsOf(office) !== seatsIn(office.title) && {
-      draft: withSeats(withKind(blankTerms(), 'election', rules), seatsOf(office), rules),
-    }),
-  }))
+  const items = offices.map((office) => {
+    const draft = draftOf(heading, office, rules)
+    return {
+      title: office.title,
+      text: '',
+      kind: 'election' as const,
+      people: { candidates: office.candidates.map(({ user, name }) => user ?? name) },
+      ...(draft && { draft }),
+    }
+  })
   return { type: 'items', parent: heading.id, items, replace: false }
 }

@@ -557,7 +557,8 @@ function atResult(state: State, result: Result): Actions {
   const voted = itemWith(state.agenda, result.item)
   const isOnNow = result.item === now?.id || ancestorsOf(state.agenda, voted).some((one) => one === now)
   // A demanded count of an office is held wherever the meeting is, but what follows from it belongs to that office.
-  if (voted?.kind === 'election' && now && voted !== now && (emptySeats > 0 || tie) && !result.annulled)
+  const isUnfilled = emptySeats > 0 || tie || (!result.outcome && !voted?.voted)
+  if (voted?.kind === 'election' && now && voted !== now && isUnfilled && !result.annulled)
     return { main: beginning(state, voted), links: again }
   // A side question, or a vote without a result, leaves the item where it was.
   if (now && (!isOnNow || !result.outcome || result.annulled))

@@ -30,6 +30,7 @@ const last = item(9)
 testRows('the next item', (...agenda) => itemAfter(agenda, itemNow(agenda))?.id, [
   [item(1, done), item(2), last, 2],
   [item(1, now), item(2, { isTask: true }), last, 9],
+  [election(1), election(2, { parent: 1 }), election(3, { parent: 1, ...justCarried }), last, 2],
   [item(1, now), item(2, { voted: true }), last, 2],
   [motion(now), amendment(2, 'A'), clause(3), last, 9],
   [motion(), amendment(2, 'A', now), amendment(3, 'B'), 3],

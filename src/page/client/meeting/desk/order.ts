@@ -116,6 +116,11 @@ export function itemAfter(agenda: Agenda, now: Item | undefined): Item | undefin
   // A sub-item of an amendment's motion may stand before that amendment.
   const from = motion ?? now
   const next = agenda.slice(from ? agenda.indexOf(from) + 1 : 0).find(isToCome)
+  // Offices that are elected at one press, or whose seats are declined, are dealt with out of their order.
+  const isOffice = (item: Item | undefined): boolean =>
+    item?.kind === 'election' && item.parent !== null && item.parent === now?.parent
+  const passed = isOffice(now) && !isOffice(next) && agenda.find((item) => isOffice(item) && isToCome(item))
+  if (passed) return passed
   const left = above.filter((item) => item.state === 'planned' && !ancestorsOf(agenda, next).includes(item))
   return left.find((item) => awaitsVote(agenda, item)) ?? next ?? agenda.find(isToCome)
 }

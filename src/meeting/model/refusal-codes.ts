@@ -645,6 +645,11 @@ export const refusalCodes = {
     '`newpoll` of an election on an item that has [candidates](../clients/agenda-protocol.md#candidates)',
     { label: 'No candidate' },
   ),
+  candidatePassed: forPeople(
+    '{name} also stands for election',
+    '`newpoll` that declares an election, and whose `answers` lack a candidate who is not yet elected',
+    { label: 'Candidate passed over' },
+  ),
   noZone: forPeople('There is no such time zone', '`details`; a zone has a name such as `Europe/Berlin`'),
   invalidLink: forPeople('A link has to begin with https:// or http://', '`details`'),
   detailsFixed: forPeople('The details cannot be changed after the meeting', '`details`, `convened`'),

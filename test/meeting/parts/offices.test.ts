@@ -80,6 +80,18 @@ test('offices go under their item, and a count of each can be demanded until the
   )
 })
 
+test('no declaration passes over somebody who has just stood', async () => {
+  const { people, chair } = await meetingOn({ title: 'Board', kind: 'election' })
+  await chair(
+    { type: 'items', parent: 1, items: [office('Chair', bo)] },
+    { type: 'open' },
+    { type: 'goto', item: 1 },
+  )
+  await askAll(people[2], { type: 'stand', item: 2, accept: true })
+  assert.match(await ask(people[0], declaring(2, 'Bo')), /Cy also stands/)
+  await chair({ ...declaring(2, 'Bo'), answers: ['Bo', 'Cy'], election: { method: 'single', seats: 1 } })
+})
+
 test('everybody is told of the side questions that stand', async () => {
   const { people, chair, told } = await meetingOn({ title: 'Fee', kind: 'motion' })
   await chair({ type: 'open' }, { type: 'goto', item: 1 })

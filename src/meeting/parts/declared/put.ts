@@ -6,6 +6,7 @@ import { itemOf } from '../agenda/items.ts'
 import { termsSettingOf } from '../agenda/desk-data.ts'
 import { draftFor } from '../../voting/item-terms.ts'
 import { amendedMotion, isAmendment } from '../agenda/tree.ts'
+import type { Item } from '../agenda/types.ts'
 import { asksAgain, couldOverrule, idsDecided, isByCount, itemsTouched } from './subjects.ts'
 import type { EndedQuestion, QuestionSubject } from './types.ts'
 
@@ -29,6 +30,15 @@ function assentRefusal({ parts, decided }: KnownVotes, subject: QuestionSubject)
   return earlier.some(({ poll }) => decided.has(poll)) ? refuse('decidedBefore') : null
 }
 
+/** Somebody who stands for a free seat, and whom a declared election does not name. They may have stood since the desk sent it. */
+function candidatePassedOver({ candidates, outcome }: Item, subject: QuestionSubject): string | undefined {
+  if (subject.declared?.result !== 'elected') return undefined
+  const named = [...subject.answers, ...(outcome?.names ?? [])]
+  return candidates.find(
+    ({ name, stands, accepts }) => stands && accepts === undefined && !named.includes(name),
+  )?.name
+}
+
 /** Why this cannot be declared, or cannot be counted in place of a declaration; otherwise null. */
 export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubject): Rejection | null {
   if (subject.manner === 'assent') return assentRefusal(assembly, subject)
@@ -45,6 +55,8 @@ export function declarationRefusal(assembly: KnownVotes, subject: QuestionSubjec
       return refuse('invalid', { field: 'declared' })
     if (motion.amended) return refuse('textUnconfirmed')
   }
+  const passed = item && candidatePassedOver(item, subject)
+  if (passed) return refuse('candidatePassed', { name: passed })
   const touched = itemsTouched(agenda, subject)
   // A mover can accept an amendment of a motion that will be decided in secret.
   const drafts = touched.map((one) =>

@@ -194,6 +194,13 @@ async function close(
   if (current) await writeSeal(cluster, current).catch(failed)
 }
 
+/** No backup has a database that somebody has added to the folder's PostgreSQL. */
+async function hasOtherDatabases(sql: Sql): Promise<boolean> {
+  const others = await sql`
+    select from pg_database where not datistemplate and datname not in ('postgres', current_database())`
+  return others.length > 0
+}
+
 /** Resolves to a backup after which nothing was written; null if there is none. */
 async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Omit<Seal, 'control'> | null> {
   const known = await readSeal(join(config.data, postgresName))
@@ -203,7 +210,7 @@ async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Om
     // PostgreSQL's own housekeeping writes too, now and then.
     for (let tries = 0; tries < 3; tries++) {
       const made = await backups.atStop()
-      if (!made?.isComplete) break
+      if (!made?.isComplete || (await hasOtherDatabases(sql))) break
       // An older release's tables have no list of owed rewrites.
       const owed = await readOwedRewrites(sql).catch(() => null)
       const isClean = made.isClean && owed?.length === 0

@@ -92,4 +92,12 @@ test("the data that a rebuild sets aside hides no vote's secrets", { skip: lack 
       assert.equal(await isReported(), false)
     },
   )
+
+  await t.test('old data with a database that Plenum did not make stays, and is reported', async () => {
+    await sql`create database accounts`
+    await makeElection(club, { chair: ada })
+    const { stdout } = await rebuild('LAST', '-real')
+    assert.ok((await readdir(oldFolderIn(stdout))).includes('data'))
+    assert.equal(await isReported(), true)
+  })
 })

@@ -642,7 +642,7 @@ test('all meetings are polled in one query, and a lost database is reported once
     }),
   )
 
-  async function watchThreeRuns() {
+  await t.test('each poller run is one query, however many meetings there are', async () => {
     await own.sql`select pg_stat_statements_reset()`
     const begun = performance.now()
     await until('the poller has run three times', async () => {
@@ -654,24 +654,17 @@ test('all meetings are polled in one query, and a lost database is reported once
       select query, calls::int from pg_stat_statements
       where dbid = (select oid from pg_database where datname = current_database())
         and query not like '%pg_stat_statements%'`
-    return { statements, looks: (performance.now() - begun) / 1000 / pollSeconds }
-  }
-
-  await t.test('each poller run is one query, however many meetings there are', async () => {
-    const first = await watchThreeRuns()
-    // A round of the upkeep is not the poller's, and is rare enough to miss the next three runs.
-    const metUpkeep = first.statements.some(({ query }) => /owed_rewrite|secret_period|region/.test(query))
-    const { statements, looks } = metUpkeep ? await watchThreeRuns() : first
+    const looks = (performance.now() - begun) / 1000 / pollSeconds
     const onSite = statements.filter(({ query }) => query.includes('membership_'))
     assert.equal(onSite.length, 1, JSON.stringify(onSite))
     assert.ok(onSite[0] && onSite[0].calls >= 2 && onSite[0].calls <= looks + 1, `${onSite[0]?.calls} calls`)
-    // At every fifth look, the server asks whether the database takes writes.
-    const modeChecks =
-      statements.find(({ query }) => query.startsWith('select where current_setting'))?.calls ?? 0
-    assert.ok(modeChecks <= looks / 5 + 1, `${modeChecks} calls`)
-    // The rest is an occasional short statement with which the process keeps its lease.
-    const calls = statements.reduce((sum, statement) => sum + statement.calls, 0) - modeChecks
-    assert.ok(calls <= 2 * looks + 2, JSON.stringify(statements))
+    // The process keeps its lease with an occasional short statement.
+    const ofLease = statements.filter(({ query }) => query.includes('pg_backend_pid'))
+    for (const { calls } of ofLease) assert.ok(calls <= looks + 2, `${calls} calls`)
+    // The rest is the upkeep's round at every fifth look: the mode, rewrites and backups.
+    const ofUpkeep = statements.filter((one) => !onSite.includes(one) && !ofLease.includes(one))
+    assert.ok(ofUpkeep.length <= 7, JSON.stringify(ofUpkeep))
+    for (const { query, calls } of ofUpkeep) assert.ok(calls <= looks / 5 + 1, `${calls} calls of ${query}`)
   })
 
   await t.test('a simultaneous change to all meetings is noticed in each of them', async () => {

@@ -99,7 +99,7 @@ testMeetings(
       endWith(9),
       { shares: '6', quorate: false },
     ],
-    // The holder could not cast that vote, and still represents its member.
+    // The holder could not cast that vote, so it makes no quorum either.
     [
       proxyRules({ presence: 'suspends' }),
       proxy(4, 2),
@@ -107,7 +107,7 @@ testMeetings(
       open,
       put(),
       endWith(4),
-      { electors: 3, there: [3, 1] },
+      { electors: 3, there: [3, 0] },
     ],
     [rules({ latecomersVote: false }), onDevice(4), open, put(), come(5), endWith(4), { there: [3, 0] }],
   ],

@@ -97,6 +97,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
 
     await press(button(chair, 'Vote again'))
     await typeIn(chair.getByLabel('Question', { exact: true }), 'Treasurer, in secret')
+    await changeTerms(chair)
     await scrollAndPress(radio(chair, 'Secret ballot'))
     // Several papers each do not say how many members have voted.
     assert.equal(await chair.getByLabel('Members who must vote').inputValue(), '5')

@@ -149,7 +149,7 @@ suite('in an unusual browser', { skip }, async () => {
   test('a page waits for slow texts without a word, says so if they fail, and starts once they come', async () => {
     const context = await browser.newContext({ locale: 'es-ES', viewport: { width: 360, height: 660 } })
     const asked: Route[] = []
-    await context.route(/texts-[\w-]+\.js/, (route) => void asked.push(route))
+    await context.route(/texts-[\w-]+-page-es\.js/, (route) => void asked.push(route))
     const page = await context.newPage()
     await page.goto(plenum.url(pages.meeting[0]), { waitUntil: 'commit' })
     await until('the page asks for its texts', () => asked.length === 1)

@@ -94,6 +94,8 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await reach(link(office, 'Review 1 motion'))
     await button(office, /^Accept/).waitFor()
     await office.setViewportSize(laptop)
+    // Its last line is half below the main button until the page is scrolled.
+    await link(office, 'Guide for the chair').evaluate((one) => one.scrollIntoView({ block: 'center' }))
     await look(office, 'desk')
     await reach(button(office, /^Accept/))
     await page.getByText('is submitted').waitFor({ state: 'detached' })

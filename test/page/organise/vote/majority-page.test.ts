@@ -99,7 +99,7 @@ suite('what carries a vote without a meeting', { skip: noChromium }, async () =>
     await see(page, 'majority-unopposed')
     const vote = await send(page)
     const ballot = await openPage(t, browser, club.plenum, `${await vote.pathOf(members[2])}/vote`, options)
-    for (const name of ['Yes', 'No']) await scrollAndPress(ballot.getByRole('checkbox', { name }))
+    for (const name of ['Yes', 'Abstain', 'No']) await scrollAndPress(ballot.getByRole('radio', { name }))
     await see(ballot, 'majority-ballot')
   })
 })

@@ -48,6 +48,12 @@ test(
     await vote.cast(ada, 0)
     await page.reload()
     await scrollAndPress(page.getByRole('link', { name: 'Your member page' }))
+    await page.waitForURL(/\/join\?list=handle-/)
+    await page.getByText('A new boat').first().waitFor()
+
+    await page.context().clearCookies()
+    await page.goto(`${club.origin}${await vote.pathOf(ada)}/vote`)
+    await scrollAndPress(page.getByRole('link', { name: 'Your member page' }))
     await assertInSight(button(page, 'E-mail me the link'))
     await see('5-ask')
   },

@@ -10,7 +10,7 @@
 # --format docker keeps HEALTHCHECK, which the OCI format lacks. With Docker, pass --file Containerfile instead.
 ARG BUILD_IMAGE=docker.io/library/node:26-trixie-slim
 ARG NODE_IMAGE=gcr.io/distroless/nodejs26-debian13
-ARG DENO_IMAGE=docker.io/denoland/deno:distroless-2.9.10
+ARG DENO_IMAGE=docker.io/denoland/deno:distroless-2.9.11
 ARG POSTGRES_IMAGE=docker.io/library/postgres:18-trixie
 
 FROM ${BUILD_IMAGE} AS build

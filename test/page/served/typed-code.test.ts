@@ -121,6 +121,23 @@ suite('a code that is typed on a shared laptop', { skip: noChromium }, async () 
       await assertInSight(button(next, 'Change my vote'))
     })
 
+  test("a meeting stays in its tab, and the history's address asks for the code", async (t) => {
+    const id = await club.schedule(ada, { when: new Date().toISOString().slice(0, 16), zone: 'UTC' })
+    const desk = await club.join(id, ada)
+    t.after(() => desk.ws.terminate())
+    assert.equal(await ask(desk, { type: 'open' }), 'done')
+    const dis = await typeCode(await openLaptop(t), id, di)
+    await dis.locator('.member').waitFor()
+    await dis.reload()
+    await dis.locator('.member').waitFor()
+    const [address, next] = [dis.url(), await newTab(dis)]
+    await dis.close()
+    await next.goto(address, { waitUntil: 'commit' })
+    await next.waitForURL(form)
+    assert.deepEqual(await codeCookies(next), [])
+    await (await typeCode(next, id, di)).locator('.member').waitFor()
+  })
+
   test('its own tab keeps the vote through a reload, Back and a link from another page', async (t) => {
     const vote = await makeLongVote(club, { chair: ada })
     const page = await typeCode(await openLaptop(t), vote.id, di)

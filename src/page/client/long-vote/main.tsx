@@ -1,7 +1,7 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { loadOwnKey, withKey } from '../kit/key.ts'
-import { leaveWithCode } from '../kit/typed-code.ts'
+import { keepToFirstTab, leaveWithCode } from '../kit/typed-code.ts'
 import { openVault } from '../kit/vault.ts'
 import { pagePath } from '../live/addresses.ts'
 import { linkPath } from './addresses.ts'
@@ -11,10 +11,11 @@ import { t } from './texts.ts'
 import { openVisit } from './visit.ts'
 
 const typing = await loadOwnKey()
+if (typing) await keepToFirstTab(typing)
 const vault = openVault(withKey(pagePath))
 const page = document.getElementById('page') as HTMLElement
 const client = new VoteClient(withKey(linkPath), () => draw())
-const visit = openVisit(vault, typing, () => draw())
+const visit = openVisit(vault, () => draw())
 const draw = (): void =>
   render(visit?.isOver() ? <Leaving /> : <VotePage client={client} vault={vault} visit={visit} />, page)
 

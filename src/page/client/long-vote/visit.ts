@@ -10,9 +10,6 @@ import { codeAddress } from './addresses.ts'
 const presentKey = 'plenum:visit'
 /** Holds a visit until the server has ended it, since a reload that fails empties the history's entry. */
 const closingKey = `plenum:closing:${location.pathname}`
-/** The vault and one tab hold the id of the typing that has opened this vote. */
-const claimName = 'typing'
-const claimKey = `plenum:typing:${location.pathname}`
 const mark = /[#&](?:code|(typed)|pass=([\w-]+))$/
 
 /** `home` is the address of the member's page, if they have signed in. */
@@ -31,12 +28,10 @@ async function signOut(home: string): Promise<string> {
 }
 
 /** Returns where to go next. Signing out comes first, since it needs the cookie of the member's page. */
-async function closeVisit({ home, isTyped }: VisitState, vault: Vault): Promise<string> {
+async function closeVisit({ home, isTyped }: VisitState): Promise<string> {
   const next = home ? await signOut(home) : codeAddress
   const address = withKey(location.pathname)
   if (hasHandle()) await (isTyped ? askAboutCookie(address, 'end') : deleteCookies(address))
-  // Only now: a cookie that is left must not go to another tab.
-  vault.write(claimName, null)
   store(closingKey, '')
   return next
 }
@@ -58,21 +53,8 @@ function store(key: string, value: string): void {
   }
 }
 
-/** A typed code serves the first tab that opens the vote with it. Returns whether that is this one. */
-function claimTyping(vault: Vault, typing: string): boolean {
-  if (vault.read(claimName, '') === typing) return read(claimKey) === typing
-  vault.write(claimName, typing)
-  store(claimKey, typing)
-  return true
-}
-
 /** Null unless the member came by a code or a sign-in. `changed` is called when the visit is over, and the page has to go. */
-export function openVisit(vault: Vault, typing: string | undefined, changed: () => void): Visit | null {
-  // A mark proves nothing here, since the browser's history may have the address with it.
-  if (typing && !claimTyping(vault, typing)) {
-    void closeVisit({ isTyped: true }, vault).then((address) => location.replace(address))
-    return { home: undefined, isOver: () => true, end: () => undefined }
-  }
+export function openVisit(vault: Vault, changed: () => void): Visit | null {
   const [isNew, typed, pass] = mark.exec(location.hash) ?? []
   const closing = isNew ? null : read(closingKey)
   const state: VisitState = isNew
@@ -93,7 +75,7 @@ export function openVisit(vault: Vault, typing: string | undefined, changed: () 
     changed()
     void next.then((address) => location.replace(address))
   }
-  if (closing) void closeVisit(state, vault).then((address) => location.replace(address))
+  if (closing) void closeVisit(state).then((address) => location.replace(address))
   else if (isOver) location.replace(exit)
   // A browser may keep the whole page, and show it again on Back.
   addEventListener('pageshow', ({ persisted }) => {
@@ -105,10 +87,10 @@ export function openVisit(vault: Vault, typing: string | undefined, changed: () 
     end(): void {
       store(presentKey, '')
       store(closingKey, JSON.stringify(state))
-      for (const name of vault.names()) if (name !== claimName) vault.write(name, null)
+      for (const name of vault.names()) vault.write(name, null)
       // This drops the entries ahead, such as that of a paper which was opened with the member's key.
       history.pushState(state, '')
-      leave(closeVisit(state, vault))
+      leave(closeVisit(state))
     },
   }
 }

@@ -1,6 +1,7 @@
 import { socketAddress } from '../kit/prefix.ts'
 import { loadOwnKey, withKey } from '../kit/key.ts'
 import { localDay } from '../kit/talk/log.ts'
+import { keepToFirstTab } from '../kit/typed-code.ts'
 import { openVault } from '../kit/vault.ts'
 import { pagePath } from '../live/addresses.ts'
 import { MeetingClient } from '../live/client.ts'
@@ -9,6 +10,7 @@ import { MeetingClient } from '../live/client.ts'
 // Nothing that is imported here may have words.
 
 export const typing = await loadOwnKey()
+if (typing) await keepToFirstTab(typing)
 
 export const vault = openVault(withKey(pagePath))
 export const client = new MeetingClient(socketAddress(withKey(pagePath)), vault, localDay)

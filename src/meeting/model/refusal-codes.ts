@@ -647,7 +647,7 @@ export const refusalCodes = {
   ),
   candidatePassed: forPeople(
     '{name} also stands for election',
-    '`newpoll` that declares an election, and whose `answers` lack a candidate who is not yet elected',
+    '`newpoll` that declares an election, and whose `answers` or `bloc` lack a candidate who is not yet elected',
     { label: 'Candidate passed over' },
   ),
   noZone: forPeople('There is no such time zone', '`details`; a zone has a name such as `Europe/Berlin`'),

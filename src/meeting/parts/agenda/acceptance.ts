@@ -4,7 +4,8 @@ import type { InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Candidate } from './data.ts'
 import { itemOf, noItem, underVote } from './items.ts'
-import type { Acceptance, Agenda } from './types.ts'
+import { electedBy, standingElections } from './outcome.ts'
+import type { Acceptance, Agenda, Item } from './types.ts'
 import { namesOn } from '../../voting/marks.ts'
 import { type Passed, seatHolders } from '../../voting/seats.ts'
 import { successionOf } from '../../voting/succession.ts'
@@ -23,7 +24,15 @@ function nextInLine(result: InAssembly['result'], candidates: readonly Candidate
   return seatHolders([], passed)
 }
 
-/** Records whether somebody who was elected accepts. An answer can be corrected. */
+/** Whether somebody has declined, and a later count has elected others. */
+function hasLostSeat({ candidates, counts }: Item, name: string): boolean {
+  const lastElected = standingElections(counts)
+    .map(electedBy)
+    .findLast((names) => names.length > 0)
+  return candidates.some((one) => one.name === name && one.accepts === false) && !lastElected?.includes(name)
+}
+
+/** Records whether somebody who was elected accepts. An answer can be corrected, until the seat is filled again. */
 export function recordAcceptance(
   { assembly, poll, result }: InAssembly,
   { item: id, name, accepts }: Acceptance,
@@ -35,6 +44,7 @@ export function recordAcceptance(
   if (poll?.item === id) return underVote
   if (item.candidates.some((one) => one.name === name && one.accepts === accepts))
     return { agenda, lines: [] }
+  if (hasLostSeat(item, name)) return notElected
   // An item with candidates takes no other names on its paper, so all who were on it become candidates.
   const paper = item.candidates.length === 0 && result?.item === id ? (result.bloc ?? namesOn(result)) : []
   const added = Array.from(new Set([...paper, name]))

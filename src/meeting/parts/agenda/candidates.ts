@@ -113,8 +113,9 @@ function personIn(
   return found && !isOrganiser(id) ? personOf(id, paperName(found.name)) : noMember
 }
 
+/** Whoever has answered their election stays listed, since the item's outcome depends on that answer. */
 const without = (candidates: Candidates, person: Person): Candidates =>
-  candidates.some((one) => isSame(one, person))
+  candidates.some((one) => isSame(one, person) && one.accepts === undefined)
     ? candidates.filter((one) => !isSame(one, person))
     : candidates
 

@@ -110,6 +110,17 @@ testMeetings(
   ],
 )
 
+const stand = (name) => ({ type: 'stand', item: 1, name })
+testMeetings(
+  'no declared bloc passes over a candidate',
+  [{ type: 'item', kind: 'election', title: 'Board' }, open, stand('Bob')],
+  [
+    [declared({ ...bob, item: 1 }), 'done'],
+    [stand('Eve'), declared({ ...bob, item: 1 }), 'candidatePassed'],
+    [stand('Eve'), declared({ ...bob, item: 1 }, 'rejected'), 'done'],
+  ],
+)
+
 const accept = (id) => declared({ ...amendment, item: id }, 'accepted')
 testMeetings(
   'an amendment that the mover accepts becomes the text, if it was made of that text',

@@ -3,6 +3,7 @@ import type { Rejection } from '../../../hub/rejection.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import { refuse } from '../../model/rejections.ts'
 import { itemOf } from '../agenda/items.ts'
+import { namesIn } from '../agenda/on-ballot.ts'
 import { termsSettingOf } from '../agenda/desk-data.ts'
 import { draftFor } from '../../voting/item-terms.ts'
 import { amendedMotion, isAmendment } from '../agenda/tree.ts'
@@ -31,12 +32,9 @@ function assentRefusal({ parts, decided }: KnownVotes, subject: QuestionSubject)
 }
 
 /** Somebody who stands for a free seat, and whom a declared election does not name. They may have stood since the desk sent it. */
-function candidatePassedOver({ candidates, outcome }: Item, subject: QuestionSubject): string | undefined {
-  if (subject.declared?.result !== 'elected') return undefined
-  const named = [...subject.answers, ...(outcome?.names ?? [])]
-  return candidates.find(
-    ({ name, stands, accepts }) => stands && accepts === undefined && !named.includes(name),
-  )?.name
+function candidatePassedOver(item: Item, { declared, answers, bloc }: QuestionSubject): string | undefined {
+  const elects = declared?.result === (bloc ? 'carried' : 'elected')
+  return elects ? namesIn(item).find((name) => !(bloc ?? answers).includes(name)) : undefined
 }
 
 /** Why this cannot be declared, or cannot be counted in place of a declaration; otherwise null. */

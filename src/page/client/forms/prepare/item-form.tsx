@@ -231,7 +231,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   }
   const back = (): void => setAdding(undefined)
   const isUntouched = Object.keys(form.changed).length === 0
-  if (adding === 'subItem') return <SubItemForm state={state} parent={known} onClose={back} />
+  if (adding === 'subItem') return <SubItemForm state={state} parent={{ ...known, draft }} onClose={back} />
   if (adding === 'offices')
     return (
       <OfficesForm

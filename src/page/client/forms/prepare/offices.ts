@@ -23,7 +23,8 @@ export const officesUnder = (agenda: readonly Item[], heading: Item): Item[] =>
 export const isHeadingOfOffices = (agenda: readonly Item[], item: Item): boolean =>
   item.kind === 'election' && officesUnder(agenda, item).length > 0
 
-export const seatsOf = ({ title, seats }: NewOffice): number => seats ?? Math.min(seatsIn(title), maxNames)
+export const seatsOf = ({ title, seats }: Pick<NewOffice, 'title' | 'seats'>): number =>
+  seats ?? Math.min(seatsIn(title), maxNames)
 
 export const isBlank = ({ title, candidates }: NewOffice): boolean =>
   title.trim() === '' && candidates.length === 0
@@ -35,7 +36,11 @@ export function repeatedTitle(offices: readonly Readonly<{ title: string }>[]): 
 }
 
 /** An office starts with the terms of its heading, which is not put itself. Null leaves it all to the usual ones. */
-function draftOf(heading: Item, office: NewOffice, rules: Rules | undefined): Draft | null {
+export function officeDraft(
+  heading: Item,
+  office: Pick<NewOffice, 'title' | 'seats'>,
+  rules: Rules | undefined,
+): Draft | null {
   const { office: _, ...prepared } = (heading.draft ?? {}) as Partial<Draft>
   if (prepared.election) return withSeats({ ...prepared, question: '' } as Draft, seatsOf(office), rules)
   return seatsOf(office) === seatsIn(office.title)
@@ -50,7 +55,7 @@ export function addingOffices(
   rules: Rules | undefined,
 ): Command {
   const items = offices.map((office) => {
-    const draft = draftOf(heading, office, rules)
+    const draft = officeDraft(heading, office, rules)
     return {
       title: office.title,
       text: '',

@@ -6,6 +6,7 @@ import { type Item, takesSubItems } from '../../live/assembly/items.ts'
 import { draftFor } from '../../../../meeting/voting/item-terms.ts'
 import { termsOf, termsSettingOf } from '../terms/terms.ts'
 import { kinds } from './kinds.ts'
+import { officeDraft } from './offices.ts'
 import { Panel, type PanelProps } from './panel.tsx'
 import { descendantsOf } from '../../../../meeting/parts/agenda/tree.ts'
 import { placeUnder } from './placing.ts'
@@ -49,7 +50,9 @@ export function SubItemForm({ state, parent, onClose }: PanelProps & { parent: I
     ...placeUnder(state.agenda, parent.id, relation),
     ...(hasOwnMajority && majority && { draft: { question: '', inherits: true, majority } }),
   }
-  const onPress = (): void => send({ type: 'item', parent: parent.id, kind, ...ofMotion, ...typed })
+  const ofOffice = kind === 'election' && { draft: officeDraft(parent, typed, state.assembly?.rules) }
+  const onPress = (): void =>
+    send({ type: 'item', parent: parent.id, kind, ...ofMotion, ...ofOffice, ...typed })
   return (
     <Panel
       title={t('item.newUnder', { label: parent.label, title: parent.title })}

@@ -15,6 +15,12 @@ export function candidatesOf({ candidates }: Pick<Item, 'candidates'>): {
   waiting: string[]
 } {
   const namesOf = (isOne: boolean): string[] =>
-    candidates.filter(({ stands }) => stands === isOne).map(({ name }) => name)
+    candidates.filter(({ stands, accepts }) => stands === isOne && accepts !== false).map(({ name }) => name)
   return { standing: namesOf(true), waiting: namesOf(false) }
 }
+
+export const freeSeats = ({ seats = 1, outcome }: Item): number => seats - (outcome?.names.length ?? 0)
+
+/** Whether somebody has declined a seat, and it is still empty. */
+export const hasDeclinedSeat = (item: Item): boolean =>
+  item.voted && freeSeats(item) > 0 && item.candidates.some(({ accepts }) => accepts === false)

@@ -23,7 +23,6 @@ import {
   hasOutdatedWords,
   isAdvanceTold,
   isWordedProposal,
-  namesIn,
   reviewed,
   reviewOf,
   usualWords,
@@ -48,7 +47,9 @@ import { atDividing, dividing, undoingDivision } from './division.ts'
 import { stateChange } from '../../forms/prepare/item-changes.ts'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { officesUnder } from '../../forms/prepare/offices.ts'
-import { freeSeats, hasDeclinedSeat, unaskedWinners, type Winner } from './winners.ts'
+import { namesIn } from '../../../../meeting/parts/agenda/on-ballot.ts'
+import { freeSeats, hasDeclinedSeat } from '../../live/assembly/candidates.ts'
+import { unaskedWinners, type Winner } from './winners.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `declares`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Skips = MissingPersons & { silent?: SilentPeople }

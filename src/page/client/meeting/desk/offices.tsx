@@ -8,7 +8,7 @@ import { ItemLine } from '../../proceedings/items.tsx'
 import { unopposedOffices } from './actions.ts'
 import { type Change, GiveButton } from './buttons.tsx'
 import { nameOf } from './order.ts'
-import { namesIn } from './review.ts'
+import { namesIn } from '../../../../meeting/parts/agenda/on-ballot.ts'
 import { unaskedWinners } from './winners.ts'
 
 type OfficeListProps = { state: State; heading: Item; onChange: Change }

@@ -1,3 +1,4 @@
+import { namesIn } from '../../../../meeting/parts/agenda/on-ballot.ts'
 import { isSecretBallot } from '../../../../meeting/voting/data.ts'
 import { isUncontested, onEachName } from '../../../../meeting/voting/uncontested.ts'
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
@@ -50,14 +51,6 @@ export type Reviewed = {
   /** Set if too few for a secret would vote on paper. `names` are theirs, if the desk knows them. */
   few: { names?: readonly string[] } | null
 }
-
-/** An item's candidates, less those whom an earlier ballot has elected. */
-export const candidatesLeft = ({ candidates, outcome }: Item): Item['candidates'] =>
-  candidates.filter(({ name, accepts }) => accepts === undefined && !outcome?.names.includes(name))
-
-/** The names for an item's next ballot. */
-export const namesIn = (item: Item): string[] =>
-  candidatesLeft(item).flatMap(({ name, stands }) => (stands ? [name] : []))
 
 function shortOf(state: State, terms: Draft): Reviewed['short'] {
   const { assembly, refusals } = state

@@ -13,9 +13,3 @@ export const unaskedWinners = (items: readonly Item[]): Winner[] =>
       .filter((name) => candidates.find((one) => one.name === name)?.accepts === undefined)
       .map((name) => ({ item, name }))
   })
-
-export const freeSeats = ({ seats = 1, outcome }: Item): number => seats - (outcome?.names.length ?? 0)
-
-/** Whether somebody has declined a seat, and it is still empty. */
-export const hasDeclinedSeat = (item: Item): boolean =>
-  item.voted && freeSeats(item) > 0 && item.candidates.some(({ accepts }) => accepts === false)

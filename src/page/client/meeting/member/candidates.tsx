@@ -1,4 +1,6 @@
 import type { JSX } from 'preact'
+import { candidatesLeft } from '../../../../meeting/parts/agenda/on-ballot.ts'
+import { hasDeclinedSeat } from '../../live/assembly/candidates.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { State } from '../../live/state.ts'
 import { Link } from '../../ballot/step.tsx'
@@ -9,12 +11,10 @@ import { t } from '../../proceedings/texts.ts'
 type ItemProps = { item: Item; state: State }
 
 /** Whether somebody can still stand for election on an item, or withdraw. */
-export function takesNames(
-  { id, kind, proposed, state: its, outcome }: Item,
-  { meeting, poll }: State,
-): boolean {
-  const isOver =
-    its === 'done' || its === 'withdrawn' || proposed || poll?.item === id || outcome?.verdict === 'elected'
+export function takesNames(item: Item, { meeting, poll }: State): boolean {
+  const { id, kind, proposed, state: its, outcome } = item
+  const isFilled = outcome?.verdict === 'elected' && !hasDeclinedSeat(item)
+  const isOver = its === 'done' || its === 'withdrawn' || proposed || poll?.item === id || isFilled
   return kind === 'election' && !isOver && (meeting?.state === 'pending' || meeting?.state === 'open')
 }
 
@@ -24,10 +24,11 @@ export const candidacyOf = ({ candidates }: Item, { you }: State): Item['candida
 /** An election's candidates, and the nominees who have not answered. */
 export function Candidates({ item, state }: ItemProps): JSX.Element {
   const own = candidacyOf(item, state)
-  if (item.candidates.length === 0) return <p class="hint">{t('names.nobody')}</p>
+  const candidates = item.candidates.filter(({ accepts }) => accepts !== false)
+  if (candidates.length === 0) return <p class="hint">{t('names.nobody')}</p>
   return (
     <ul class="entries" aria-label={t('names.title')}>
-      {item.candidates.map((one) => (
+      {candidates.map((one) => (
         <li key={one.name} class="spread">
           <bdi>{one.name}</bdi>{' '}
           {!one.stands ? (
@@ -54,7 +55,9 @@ export function CandidacyLinks({
   return (
     <>
       {!own && !item.closed && offersStand && <Link onPress={say(true)}>{t('names.stand')}</Link>}
-      {own?.stands && <Link onPress={say(false)}>{t('names.withdraw')}</Link>}
+      {own?.stands && candidatesLeft(item).includes(own) && (
+        <Link onPress={say(false)}>{t('names.withdraw')}</Link>
+      )}
       {!item.closed && (
         <Link onPress={() => open({ type: 'nominate', item: item.id })}>{t('names.nominate')}</Link>
       )}

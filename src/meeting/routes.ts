@@ -31,6 +31,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
         const wantsBrief = c.req.query('crowd') === 'brief'
         const wantsChanges = c.req.query('amendments') === 'changes'
         const entry = (['opened', 'reconnected'] as const).find((one) => one === c.req.query('page'))
+        const since = entry === 'reconnected' ? Number(c.req.query('since')) : Number.NaN
         return (socket) => {
           const client = new Client(socket, deps, {
             screenKey: screen ? key : '',
@@ -40,6 +41,7 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
             wantsBrief,
             wantsChanges,
             entry,
+            openedAt: Number.isSafeInteger(since) ? since : Date.now(),
           })
           const serving = hub()
           if (serving) serving.join({ client, meeting: toId(meeting), key, first: toId(first) })

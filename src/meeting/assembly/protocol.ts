@@ -201,6 +201,7 @@ export const PurposeField = v.object({
   isWorded: v.exactOptional(v.boolean(invalid('isWorded'))),
   isMajorityChosen: v.exactOptional(v.boolean(invalid('isMajorityChosen'))),
   chosenElection: v.exactOptional(ChosenElection),
+  itemStamp: v.exactOptional(v.number(invalid('itemStamp'))),
 })
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */

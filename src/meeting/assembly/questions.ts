@@ -16,6 +16,7 @@ import { noRules } from './commands.ts'
 import { censusLine, heldVotes } from '../voting/lines.ts'
 import { quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
+import { hasChanged } from '../parts/agenda/desk-data.ts'
 import { declarationRefusal, findReplaced } from '../parts/declared/put.ts'
 import { subjectIn } from '../parts/declared/subjects.ts'
 import { putLines } from '../parts/agenda/put-lines.ts'
@@ -132,6 +133,7 @@ function withAttendance(
   const subject = subjectIn({ ...draft, ...words, item })
   const notDeclared = declarationRefusal(assembly, subject)
   if (notDeclared) return notDeclared
+  if (hasChanged(assembly, onItem, draft.itemStamp)) return refuse('itemChanged')
   const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })

@@ -44,7 +44,12 @@ export type Credential = Person & {
 }
 
 /** A joining connection. `first` is the highest line id that its page has; 0 for a fresh page. */
-export type JoiningConnection = Readonly<{ subscriber: number; first: number; entry?: PageEntry | undefined }>
+export type JoiningConnection = Readonly<{
+  subscriber: number
+  first: number
+  entry?: PageEntry | undefined
+  openedAt?: number | undefined
+}>
 
 /**
  * Whether an attendee is only reconnecting: they were away, or their page continues at another node. That page has lost
@@ -54,6 +59,12 @@ function isBack(attendee: Attendee, { subscriber, first }: JoiningConnection): b
   const known = subscriberOf(attendee)
   return known === null || (first > 0 && nodeOf(known) !== nodeOf(subscriber))
 }
+
+/** Whether a page reconnects by itself, and its member has opened another since. */
+const isSuperseded = (
+  attendee: Attendee | undefined,
+  { entry, openedAt = Infinity }: JoiningConnection,
+): boolean => entry === 'reconnected' && openedAt < (attendee?.openedAt ?? 0)
 
 /** Why somebody may not join, or null if they may (docs/clients/protocol.md, Who may enter). */
 export function refusal(
@@ -69,13 +80,14 @@ export function refusal(
   if (states.includes('closed')) return disconnects.finished
   if (credential.isProxyForbidden) return disconnects.proxyForbidden
   if (onlyPrepares(credential) && meeting && meeting.state !== 'pending') return disconnects.inProgress
+  const attendee = meeting?.attendees.get(credential.id)
+  if (isSuperseded(attendee, coming)) return disconnects.takenOver
   if (credential.admin) return null
   if (meeting && isTypedUp(meeting)) return disconnects.finished
   if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
     return credential.late ? disconnects.waiting : disconnects.inProgress
   // A member away for less than the grace period has not left. Without a view, only the stored state is
   // known.
-  const attendee = meeting?.attendees.get(credential.id)
   const mayReturn = meeting ? attendee !== undefined && isBack(attendee, coming) : credential.attends
   if (states.includes('finished') && !mayReturn) return disconnects.finished
   if (joinWindowMs !== null && credential.startsInMs > joinWindowMs) return disconnects.notYet
@@ -114,7 +126,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
   const people: Joined[] = []
   const afterBreak: Record<'notBack' | 'back', number[]> = { notBack: [], back: [] }
   for (const one of joining) {
-    const { credential, subscriber, first, remote, entry } = one
+    const { credential, subscriber, first, remote, entry, openedAt } = one
     const notBack = notBackOnJoin(meeting, one)
     const { id, name, color, admin, proxyName, key, allowRejoin } = credential
     const before = meeting.attendees.get(id)
@@ -144,6 +156,7 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
       previous,
       arrival,
       ...(entry && { entry }),
+      ...(openedAt !== undefined && { openedAt }),
       ...(notBack && { notBack }),
     })
     if (arrival !== 'returned')

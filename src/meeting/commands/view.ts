@@ -132,6 +132,7 @@ export function buildView(
       ...person,
       ...(known?.ownMember !== undefined && { ownMember: known.ownMember }),
       ...(known?.isPage && { isPage: true }),
+      ...(known?.openedAt !== undefined && { openedAt: known.openedAt }),
       key: known?.key ?? null,
       remote,
       // The grace time starts now: nobody could reconnect while the database was down.

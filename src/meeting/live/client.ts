@@ -49,6 +49,7 @@ export type Visit = {
   wantsBrief?: boolean
   wantsChanges?: boolean
   entry?: PageEntry | undefined
+  openedAt?: number
 }
 
 const maxEarlyLength = 64 * 1024
@@ -76,6 +77,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   readonly wantsBrief: boolean
   readonly wantsChanges: boolean
   readonly entry: PageEntry | undefined
+  readonly openedAt: number | undefined
   /** Whether its page has said that it is hidden. */
   isAsleep = false
   behind: number | null = null
@@ -105,6 +107,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
       wantsBrief = false,
       wantsChanges = false,
       entry,
+      openedAt,
     }: Visit = {},
   ) {
     this.socket = socket
@@ -116,6 +119,7 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     this.wantsBrief = wantsBrief && this.format === 'v1'
     this.wantsChanges = wantsChanges
     this.entry = this.format === 'v1' ? entry : undefined
+    this.openedAt = openedAt
     this.#deps = deps
     this.#page = this.format === 'stock' ? page : null
   }

@@ -154,6 +154,7 @@ export class MeetingRoom implements ClientRoom {
         subscriber,
         first,
         entry: client.entry,
+        openedAt: client.openedAt,
         credential,
         remote,
         get gone() {

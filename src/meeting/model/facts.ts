@@ -29,6 +29,7 @@ export type Joined = Person & {
   previous: number | null
   arrival: Arrival
   entry?: PageEntry
+  openedAt?: number
   notBack?: NotBack
 }
 

@@ -19,6 +19,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   gone?: MemberId[]
   isMajorityChosen?: boolean
   chosenElection?: ChosenElection
+  itemStamp?: number
   anyway: boolean
   fewAgree?: boolean
   advanceKnown?: boolean

@@ -598,6 +598,14 @@ export const refusalCodes = {
     'Somebody else has changed this text meanwhile',
     '`item`, `items`, `details` or `rules`, whose `base` is not that of what is stored; `vote.plan` with an outdated `baseStamp`',
   ),
+  itemChanged: forPeople(
+    'This item has changed meanwhile',
+    '`item` or `newpoll`, whose [`itemStamp`](../clients/agenda-protocol.md#stamps) is outdated',
+  ),
+  officeTwice: forPeople(
+    '{title} is there twice',
+    '`items` with a `parent` that would get two elections of one title',
+  ),
   motionChanged: forPeople(
     'The text of the motion has changed meanwhile',
     "`amend`, whose `original` is not the motion's text",
@@ -729,6 +737,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   isWorded: '`newpoll`',
   gone: '`gone`, `newpoll`, `endpoll`, `openurn`, `confirmcount`: a list of ids',
   isMajorityChosen: '`newpoll`',
+  itemStamp: '`item`, `newpoll`',
   online: '`door`',
   election:
     '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',

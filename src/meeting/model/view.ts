@@ -68,6 +68,8 @@ export type Attendee = Person & {
   presence: Presence
   /** Set if their client can ask whether they are back. It is unknown after a restart, until they reconnect. */
   isPage?: true
+  /** When a person opened their client, in Unix milliseconds. It too is unknown after a restart. */
+  openedAt?: number
   notBack?: NotBack
   /** The meeting's revision at which they joined. */
   revision: number

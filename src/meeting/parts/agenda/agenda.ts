@@ -10,6 +10,7 @@ import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { MemberId } from '../../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
+import { officesUnder, repeatedTitle } from './offices.ts'
 import { settleOvertaken, withOvertakenRestored } from './overtaken.ts'
 import { amendmentAfter, amendmentOf, plainName } from './amendment.ts'
 import { withNumbers } from './numbering.ts'
@@ -61,7 +62,7 @@ import { isGuest, nameIn } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
 import { notingLateChanges, withActs } from './acts.ts'
-import { deskItems, deskNews, mayChangeTerms, termsAtDesk } from './desk-data.ts'
+import { deskItems, deskNews, mayChangeTerms, hasChanged, termsAtDesk } from './desk-data.ts'
 import { votedOn, withResults } from './results.ts'
 import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
@@ -106,7 +107,7 @@ export function withOffices(
 
 function patchItem(
   { assembly, state, poll }: InAssembly,
-  { item: id, base, keepsRivals, edited = [], ...patch }: v.InferOutput<typeof ItemFields>,
+  { item: id, base, itemStamp, keepsRivals, edited = [], ...patch }: v.InferOutput<typeof ItemFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
   const isFixed = state !== 'pending'
@@ -116,6 +117,7 @@ function patchItem(
       : become(before, addItem(before, patch, null, isFixed, nextItemId(assembly)))
   const asked = itemAsked(before, poll, id)
   const known = itemOf(before, id)
+  if (hasChanged(assembly, known, itemStamp)) return refuse('itemChanged')
   const declined = known?.proposed && patch.state === 'withdrawn' && { isDeclined: true }
   const after = changeItem(before, id, { ...patch, ...declined }, { asked, isFixed, keepsRivals })
   if (isRejection(after)) return after
@@ -153,6 +155,12 @@ function importItems(
     ? replaceItems(before, items, firstId)
     : appendItems(before, items, isFixed, firstId, parent)
   if (isRejection(after)) return after
+  const offices = parent === undefined ? [] : officesUnder(after, { id: parent })
+  const twice = repeatedTitle(
+    offices.filter(({ id }) => id < firstId),
+    offices.filter(({ id }) => id >= firstId),
+  )
+  if (twice) return refuse('officeTwice', { title: twice })
   return withActs(become(before, after, [], wording), newCandidacies(before, after, by.name))
 }
 

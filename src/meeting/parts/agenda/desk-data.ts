@@ -6,6 +6,7 @@ import type { DeskData, ItemNews, MoverNews } from './data.ts'
 import { stampedTerms } from '../../voting/draft-terms.ts'
 import { draftFor, storedMajority, type TermsSetting } from '../../voting/item-terms.ts'
 import { isEntitled } from '../../voting/roll.ts'
+import { itemStampOf } from './item-stamp.ts'
 import { deskData } from './items.ts'
 import { ancestorsOf } from './tree.ts'
 import type { Agenda, Changed, Item } from './types.ts'
@@ -33,6 +34,10 @@ export function termsAtDesk(assembly: Prepared, item: Item): ReturnType<typeof s
   const { draft, storedMajority: majority = draft?.['majority'] } = deskDraft(assembly, item)
   return stampedTerms(draft ? { ...draft, majority } : null)
 }
+
+/** Whether an item is no longer as the sender of this stamp saw it. */
+export const hasChanged = (assembly: Prepared, item: Item | undefined, stamp: number | undefined): boolean =>
+  item !== undefined && stamp !== undefined && stamp !== itemStampOf(item, termsAtDesk(assembly, item))
 
 const moverNews = ({ roll }: WithRoll, { proposed, by }: Item): MoverNews | undefined =>
   proposed && by !== null && roll && !isEntitled(roll, by) ? { isMoverVoteless: true } : undefined

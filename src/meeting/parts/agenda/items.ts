@@ -23,7 +23,7 @@ import { numbersAfterEdit, withNumbersCleared } from './numbering.ts'
 import { allClausesOf, counterMotionsOf, motionsAbove, rivalsOf, wholeOf } from './standing/relations.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
-export type Patch = Omit<ItemPatch, 'item' | 'base' | 'keepsRivals' | 'edited'> &
+export type Patch = Omit<ItemPatch, 'item' | 'base' | 'itemStamp' | 'keepsRivals' | 'edited'> &
   Pick<Item, 'original' | 'numbers' | 'asMoved' | 'hasFallen' | 'isDeclined'>
 
 export const maxItems = 400

@@ -91,6 +91,7 @@ export const ItemFields = v.object({
     ),
   ),
   base: baseField(invalid('base')),
+  itemStamp: v.exactOptional(v.number(invalid('itemStamp'))),
   before: v.exactOptional(v.nullable(id('before'))),
 })
 

@@ -6,7 +6,7 @@ import * as commandQueue from '../kit/talk/command-queue.ts'
 import { type DayOf, firstId } from '../kit/talk/log.ts'
 import { look } from '../kit/talk/reading.ts'
 import { type CommandQueue, furtherVote } from './command-queue.ts'
-import { leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
+import { entryQuery, leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
 import type { Command, Frame } from './protocol.ts'
 import * as states from './state.ts'
 import type { Refusal, State } from './state.ts'
@@ -61,8 +61,8 @@ export class MeetingClient {
   #browsedAt = -Infinity
   /** Whether this connection has told the server that the page is asleep. */
   #isAsleep = false
-  /** After an adjournment, a page that only reconnects makes nobody present. */
-  #entry: 'opened' | 'reconnected' = 'opened'
+  /** The server's time at the first join since a person opened the page. */
+  #since: number | null = null
 
   /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: DayOf) {
@@ -115,9 +115,9 @@ export class MeetingClient {
     this.#watchers.add(watcher)
   }
 
-  /** Sends a command now, or when the server is reachable again. The booth says `as` whom it acts. */
-  give(command: Command & { as?: number }, id = randomId()): string {
-    this.#update(states.command(this.state, id, askingFirst(command), steadyNow()))
+  /** Sends a command now, or when the server is reachable again. The booth says `as` whom it acts. A refusal ends its `press`. */
+  give(command: Command & { as?: number }, id = randomId(), press?: string): string {
+    this.#update(states.command(this.state, id, askingFirst(command), steadyNow(), press))
     this.onSending?.()
     this.#sendDue()
     // The form that gave it closes at once. Until the next frame, what was stored before would look like its result.
@@ -222,7 +222,7 @@ export class MeetingClient {
   comeBack(): void {
     this.state = { ...this.state, ...this.#stored() }
     this.#kept = this.state
-    this.#entry = 'opened'
+    this.#since = null
     this.#socket.restart()
   }
 
@@ -242,7 +242,7 @@ export class MeetingClient {
     this.#isAsleep = false
     queueMicrotask(() => this.onSending?.())
     return new WebSocket(
-      `${this.#address}/${this.state.log.last}?history=newest&crowd=brief&amendments=changes&page=${this.#entry}`,
+      `${this.#address}/${this.state.log.last}?history=newest&crowd=brief&amendments=changes&${entryQuery(this.#since)}`,
       subprotocol,
     )
   }
@@ -279,11 +279,11 @@ export class MeetingClient {
         this.#mayHaveSlept = false
         continue
       }
+      if (frame.type === 'welcome') this.#since ??= frame.data.now
       state = states.receive(state, frame, this.#heardAt, this.#dayOf)
     }
     if (state.phase.type === 'in' && this.state.phase.type !== 'in') {
       this.#socket.joined()
-      this.#entry = 'reconnected'
       this.#tokens = { left: state.limits.burst - 2, at: steadyNow() }
     }
     this.#update(state)

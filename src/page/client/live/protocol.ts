@@ -125,7 +125,7 @@ export type Command =
   | { type: 'vote'; poll: number; question: string; vote: Choice; for?: number }
   | { type: 'open'; isTypedUp?: true }
   | { type: 'finish'; advanceKnown?: boolean }
-  | ({ type: 'newpoll' } & Draft)
+  | ({ type: 'newpoll'; itemStamp?: number } & Draft)
   | { type: 'abortpoll'; poll?: number }
   | { type: 'kick'; user: number; canrejoin: boolean }
   | AssemblyCommand
@@ -150,3 +150,7 @@ export const isFinal = (code: number): boolean => code >= 4500 && code <= 4999
 export function retryDelay(attempt: number, random: () => number): number {
   return Math.min(10_000, 1000 * 1.7 ** attempt) * (0.75 + random() / 2)
 }
+
+/** A client that only reconnects makes nobody present after an adjournment, and yields to one that was opened later. */
+export const entryQuery = (since: number | null): string =>
+  since === null ? 'page=opened' : `page=reconnected&since=${since}`

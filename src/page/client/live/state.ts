@@ -470,7 +470,8 @@ function takeError(
     const fresh = freshFor(state.rememberedMs)
     return { ...state, queue: commandQueue.again(state.queue, id, momentAt(state, now), fresh) }
   }
-  const queue = commandQueue.answered(state.queue, id)
+  // The rest of a press counts on this command.
+  const queue = state.queue.filter((one) => one !== entry && !(one.press && one.press === entry.press))
   // The server's advice to vote in the next question would still stand once that is done.
   const isLate = entry.command.type === 'vote' && code === 'wrongQuestion'
   return refuse(
@@ -511,8 +512,9 @@ function withoutYou(state: State): State {
 }
 
 /** Queues a command. `now` is the page's monotonic time. */
-export function command(state: State, id: string, command: Command, now: number): State {
-  return { ...state, queue: enqueue(state.queue, id, command, momentAt(state, now)) }
+export function command(state: State, id: string, command: Command, now: number, press?: string): State {
+  const queue = enqueue(state.queue, id, command, momentAt(state, now))
+  return { ...state, queue: queue.map((entry) => (press && entry.id === id ? { ...entry, press } : entry)) }
 }
 
 /** Whether the user came late, and waits for a chair to let them in. */

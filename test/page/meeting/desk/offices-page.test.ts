@@ -61,6 +61,41 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     await mainButton(chair, 'Nominate for the empty seat').waitFor()
   })
 
+  test('an office that is added as a sub-item starts with the terms of its heading', async (t) => {
+    const draft = {
+      question: '',
+      kind: 'election',
+      manner: 'hands',
+      election: { method: 'single', seats: 1 },
+    }
+    const { meeting, chair } = await atDesk(t, served, opened({ title: 'Board', kind: 'election', draft }))
+    await pressRare(chair, 'Add a sub-item')
+    await chair.getByRole('textbox', { name: 'Title' }).fill('Treasurer')
+    await scrollAndPress(button(chair, 'Save the item'))
+    await chair.locator('.desk-agenda').getByText('Treasurer').waitFor()
+    const [added] =
+      await served.sql`select draft from plenum.item where meeting_id = ${meeting.id} and id = 2`
+    assert.deepEqual(added.draft, draft)
+  })
+
+  test('a member stands for a seat that was declined', async (t) => {
+    const seats = { title: 'Auditors', kind: 'election', people: { candidates: ['Gus', 'Hana'] } }
+    const draft = { question: '', kind: 'election', election: { method: 'each', seats: 2 } }
+    const { meeting, chair } = await atDesk(t, served, opened({ ...seats, draft }))
+    const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
+    await press(button(chair, /^Elect unopposed/))
+    await mainButton(chair, 'Record that both accept').waitFor()
+    const answer = (name, accepts) => ({ type: 'accept', item: 1, name, accepts })
+    await askAll(await meeting.join(0, v1), answer('Gus', true), answer('Hana', false))
+    await chair.reload()
+    await goOn(chair, 'Nominate for the empty seat')
+    await press(button(phone, /^Back to/))
+    await lookAt(phone, 'declined-seat')
+    await press(button(phone, /^Stand/))
+    await assertInSight(phone.getByText('you are standing'))
+    assert.equal(await phone.getByText('Hana').count(), 0)
+  })
+
   test('a secret ballot on one name is reviewed before it is cast', async (t) => {
     const { meeting, members, member, chair } = await atDesk(t, served, opened(office('Chair', 'Gus', 1)))
     const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })

@@ -48,6 +48,18 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     }
   }
 
+  test('the first rules allow proxies if one from the site has come', async (t) => {
+    const { meeting, chair } = await begin(t, null)
+    await served.sql`
+      update membership_membermeetingkey set proxyname = 'Pat', proxyaccesskey = 'x'
+      where meeting_id = ${meeting.id} and member_id = ${meeting.user(2)}`
+    await meeting.join(2)
+    await chair.getByText(/Pat/).first().waitFor()
+    await press(chair.getByRole('tab', { name: 'Chair’s desk' }))
+    await press(button(chair, 'Prepare a general meeting'))
+    assert.ok(await chair.getByRole('group', { name: 'Proxies' }).getByLabel('Allowed').isChecked())
+  })
+
   test('the main button leads a new chair from a meeting without rules to the opening', async (t) => {
     const { meeting, other, stored, chair } = await begin(t, null)
     await press(chair.getByRole('tab', { name: 'Chair’s desk' }))

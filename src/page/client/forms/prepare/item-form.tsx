@@ -35,8 +35,10 @@ import { type Changed, reconcileItem } from './reconcile-item.ts'
 import { PrintBallots } from './print-ballots.tsx'
 import { RecommendationFields } from './recommendation.tsx'
 import { maxWords } from '../../../../meeting/voting/words.ts'
-import { isHeadingOfOffices, officesUnder } from './offices.ts'
+import { officesUnder } from '../../../../meeting/parts/agenda/offices.ts'
+import { isHeadingOfOffices } from './offices.ts'
 import { OfficesForm } from './offices-form.tsx'
+import { deskRefusalText } from '../terms/refusals.ts'
 import { editedAgainstKept, withKeptTerms } from '../terms/next-terms.ts'
 
 type ItemProps = PanelProps & { item: Item }
@@ -216,7 +218,9 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
   )
   const name = known.places ? shownTitle(known) : known.title
   const title = known.label === '' ? name : t('item.named', { label: known.label, title: name })
-  const save = { label: t('item.save'), disabled: isBusy, onPress: () => void store() }
+  // Saving a text would confirm it, without the amendment that was carried.
+  const isTextHeld = known.amended && changed.text !== undefined
+  const save = { label: t('item.save'), disabled: isBusy || isTextHeld, onPress: () => void store() }
   const subItems = takesSubItems(state.agenda, known) && (
     <div>
       <SubItemList agenda={state.agenda} item={known} />
@@ -307,6 +311,11 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
                 change({ text: isOn ? withClausesWritten(state.agenda, item) : known.text })
               }}
             />
+          )}
+          {isTextHeld && (
+            <p class="fault" role="alert">
+              {deskRefusalText({ code: 'textUnconfirmed' })}
+            </p>
           )}
           {isRewordedLate && <BoxAhead lead="always.words" when="changed" />}
           {original !== undefined && (

@@ -5,12 +5,14 @@ import type { Item } from '../../live/assembly/items.ts'
 import { List } from '../choice-fields.tsx'
 import { TextField } from '../rules/fields.tsx'
 import { t } from '../rules/texts.ts'
+import { deskRefusalText } from '../terms/refusals.ts'
 import { t as ofDesk } from '../terms/texts.ts'
 import { formName } from '../unsaved/form-names.ts'
 import { useMeetingDrafts } from '../unsaved/meeting-drafts.ts'
 import { useSendDraft } from '../unsaved/send-draft.tsx'
 import { type Candidacy, CandidateList, candidatesAfter, commandOf, withCandidacy } from './candidates.tsx'
-import { addingOffices, isBlank, type NewOffice, officesUnder, repeatedTitle, seatsOf } from './offices.ts'
+import { officesUnder, repeatedTitle } from '../../../../meeting/parts/agenda/offices.ts'
+import { addingOffices, isBlank, type NewOffice, seatsOf } from './offices.ts'
 import { Panel, type PanelProps } from './panel.tsx'
 
 /** `candidacies` are the changes at the offices that are stored already, by item. */
@@ -41,8 +43,10 @@ export function OfficesForm({ state, heading, onClose, onSaved = onClose }: Offi
   const [added, setAdded] = draft.field('added')
   const [candidacies, setCandidacies] = draft.field('candidacies')
   const stored = officesUnder(state.agenda, heading)
-  const open = stored.filter((office) => !office.voted && office.state !== 'done')
-  const repeated = repeatedTitle([...stored, ...added])
+  const open = stored.filter(
+    ({ id, voted, state }) => (!voted && state !== 'done') || candidacies[id]?.length,
+  )
+  const repeated = repeatedTitle(stored, added)
 
   const changeRow = (row: number, change: (office: NewOffice) => Partial<NewOffice>): void =>
     setAdded((before) => withBlankRow(before.map((one, n) => (n === row ? { ...one, ...change(one) } : one))))
@@ -108,7 +112,7 @@ export function OfficesForm({ state, heading, onClose, onSaved = onClose }: Offi
       </ol>
       {repeated !== undefined && !isBusy && (
         <p class="fault" role="alert">
-          {t('offices.twice', { title: repeated })}
+          {deskRefusalText({ code: 'officeTwice', values: { title: repeated } })}
         </p>
       )}
     </Panel>

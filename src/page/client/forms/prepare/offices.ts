@@ -1,23 +1,16 @@
 // The offices under one item: each is an election of its own.
 
-import { subItemsOf } from '../../../../meeting/parts/agenda/tree.ts'
+import { officesUnder } from '../../../../meeting/parts/agenda/offices.ts'
 import { seatsIn } from '../../../../meeting/voting/item-kinds.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
-import { fold } from '../../live/prepared.ts'
 import type { Command, Draft } from '../../live/protocol.ts'
 import { blankTerms, withKind, withSeats } from '../terms/terms.ts'
 import type { Candidacy } from './candidates.tsx'
 
 /** A row of the table. Its seats are those that its title names, until somebody chooses. */
 export type NewOffice = Readonly<{ title: string; seats?: number; candidates: readonly Candidacy[] }>
-
-export const officesUnder = (agenda: readonly Item[], heading: Item): Item[] =>
-  subItemsOf(agenda, heading.id).filter(
-    ({ kind, proposed, state }) =>
-      kind === 'election' && !proposed && state !== 'withdrawn' && state !== 'postponed',
-  )
 
 /** An election with offices is only their heading, so terms of its own would apply to nothing. */
 export const isHeadingOfOffices = (agenda: readonly Item[], item: Item): boolean =>
@@ -28,12 +21,6 @@ export const seatsOf = ({ title, seats }: Pick<NewOffice, 'title' | 'seats'>): n
 
 export const isBlank = ({ title, candidates }: NewOffice): boolean =>
   title.trim() === '' && candidates.length === 0
-
-/** The first title that two offices share. Members could not tell their ballots apart. */
-export function repeatedTitle(offices: readonly Readonly<{ title: string }>[]): string | undefined {
-  const titles = offices.map(({ title }) => fold(title)).filter(Boolean)
-  return titles.find((title, n) => titles.indexOf(title) < n)
-}
 
 /** An office starts with the terms of its heading, which is not put itself. Null leaves it all to the usual ones. */
 export function officeDraft(

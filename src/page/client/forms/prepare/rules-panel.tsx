@@ -139,13 +139,19 @@ function QuorumBase({ rules, onChange }: RulesProps): JSX.Element | null {
   ) : null
 }
 
+/** A meeting's first rules do not turn away the site's proxies who have come. */
+function firstRules({ people }: State): Rules {
+  const allowed = [...people.values()].some(({ proxy }) => proxy !== undefined)
+  return { ...usualRules, mandates: { ...usualRules.mandates, allowed } }
+}
+
 /** The rules as a form. After the opening it can only be read. */
 export function RulesPanel({
   state,
   onClose,
   onStored = onClose,
 }: PanelProps & { onStored?: () => void }): JSX.Element {
-  const known: Rules = state.assembly?.rules ?? usualRules
+  const known: Rules = state.assembly?.rules ?? firstRules(state)
   const isFixed = state.meeting?.state !== 'pending' || state.assembly?.forecast === false
   const [edited, edit] = useState<Rules>(known)
   const [seen] = useState(known)

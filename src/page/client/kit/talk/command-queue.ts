@@ -20,6 +20,8 @@ export type Entry<Command extends Given> = {
   asks: boolean
   /** The number of times the server asked for a retry on this connection. */
   tries: number
+  /** The id that all commands of one press share. */
+  press?: string
 }
 
 export type CommandQueue<Command extends Given> = readonly Entry<Command>[]

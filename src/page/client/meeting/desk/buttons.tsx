@@ -2,6 +2,10 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { isDrawn, shuffled } from '../../live/assembly/candidates.ts'
+import { itemStampOf } from '../../../../meeting/parts/agenda/item-stamp.ts'
+import { stampedTerms } from '../../../../meeting/voting/draft-terms.ts'
+import { randomId } from '../../kit/id.ts'
+import { itemWith } from './order.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { isUnderWay, type State } from '../../live/state.ts'
@@ -39,6 +43,13 @@ function withGone(command: Command, gone: readonly number[] | null): Command {
   return gone ? { ...command, gone } : unasked
 }
 
+/** A question, or the confirmation of a text, holds only for its item as the desk shows it. */
+function withItemStamp(command: Command, { agenda }: State): Command {
+  if (command.type !== 'newpoll' && !(command.type === 'item' && command.text !== undefined)) return command
+  const item = itemWith(agenda, command.item)
+  return item ? { ...command, itemStamp: itemStampOf(item, stampedTerms(item.draft ?? null)) } : command
+}
+
 type ButtonProps = {
   action: Action
   state: State
@@ -64,6 +75,11 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     setGone([])
     letStand(false)
   }, [says, ask?.title, JSON.stringify([give, action.annuls])])
+  function press(commands: readonly Command[]): void {
+    const id = randomId()
+    for (const command of commands.flatMap((one) => withRivals(one, state)))
+      client.give(withItemStamp(command, state), randomId(), id)
+  }
   if (action.reports) return <ReportButton item={action.reports} look={look} />
   if (action.declares)
     return (
@@ -71,7 +87,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         key={action.declares.item}
         {...{ state, look, isHeld }}
         terms={action.declares}
-        onDeclare={(command) => withRivals(command, state).forEach((one) => client.give(one))}
+        onDeclare={(command) => press([command])}
       />
     )
   if (opens)
@@ -85,9 +101,8 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
   const isOff = isHeld || isBusy || ((give ?? annuls) ? state.phase.type !== 'in' : !set)
   const isTooLong = excess(reason, maxReason) > 0
   const perform = (): void => {
-    if (annuls) client.give({ type: 'annul', ...annuls, reason })
-    for (const command of (give ?? []).flatMap((one) => withRivals(one, state)))
-      client.give(withGone(withDrawnOrder(command, state), ask?.skips ? gone : null))
+    const commands = (give ?? []).map((one) => withGone(withDrawnOrder(one, state), ask?.skips ? gone : null))
+    press(annuls ? [{ type: 'annul', ...annuls, reason }, ...commands] : commands)
     if (set) onChange(set)
     if (says === 'do.chooseMajority') showMajority()
     else if (action.asksMajority) leadToMajority()

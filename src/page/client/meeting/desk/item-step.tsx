@@ -24,7 +24,7 @@ import { AsMoved, OutcomeWords } from '../../proceedings/outcome.tsx'
 import { ChangedSinceSent } from './approval.tsx'
 import { isLeftToChair } from '../../forms/terms/asked-majority.ts'
 import { t as ofVotes } from '../../ballot/texts.ts'
-import { officesUnder } from '../../forms/prepare/offices.ts'
+import { officesUnder } from '../../../../meeting/parts/agenda/offices.ts'
 
 type ItemProps = { state: State; item: Item }
 

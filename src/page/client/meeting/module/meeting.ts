@@ -4,7 +4,7 @@ import { Refusal } from '../../kit/module/refusal.ts'
 import { Socket } from '../../kit/socket.ts'
 import * as commandQueue from '../../kit/talk/command-queue.ts'
 import { freshFor } from '../../live/command-queue.ts'
-import { isFinal, leavingCode, lostCode, subprotocol } from '../../live/protocol.ts'
+import { entryQuery, isFinal, leavingCode, lostCode, subprotocol } from '../../live/protocol.ts'
 import type { Command, Frame, Line, Welcome } from '../../live/protocol.ts'
 import type * as api from './api.ts'
 
@@ -54,6 +54,8 @@ export class Meeting implements api.Meeting {
   #last: number
   /** The server's welcome while the rest of its greeting is to come. */
   #greeting: Welcome | null = null
+  /** The server's time at the first join. */
+  #since: number | null = null
   #freshFor = freshFor(0)
   /** The server clock's lead over this one. It is null after a sleep, during which this clock may stop. */
   #ahead: number | null = null
@@ -66,9 +68,7 @@ export class Meeting implements api.Meeting {
     this.#socket = new Socket({
       open: () => {
         this.#change({ phase: 'connecting' })
-        // After an adjournment, a client that only reconnects makes nobody present.
-        const entry = this.details ? 'reconnected' : 'opened'
-        return new WebSocket(`${address}/${key}/${this.#last}?page=${entry}`, subprotocol)
+        return new WebSocket(`${address}/${key}/${this.#last}?${entryQuery(this.#since)}`, subprotocol)
       },
       heard: (data) => this.#heard(JSON.parse(String(data)) as Frame),
       closed: (code) => this.#closed(code),
@@ -158,6 +158,7 @@ export class Meeting implements api.Meeting {
     switch (frame.type) {
       case 'welcome':
         this.#greeting = frame.data
+        this.#since ??= frame.data.now
         this.#ahead = frame.data.now - steadyNow()
         return
       case 'meeting':

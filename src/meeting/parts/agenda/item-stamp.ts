@@ -1,0 +1,13 @@
+// A press that waits on a poor line was made on an item as it was then. Pages import this file.
+
+import { stampOf } from '../../../hub/base-stamps.ts'
+import type { stampedTerms } from '../../voting/draft-terms.ts'
+import type { Candidate } from './data.ts'
+
+type Seen = Readonly<{ candidates: readonly Candidate[]; unconfirmed?: readonly number[] }>
+
+/** The stamp of an item's candidates, its unconfirmed amendments, and its terms as a desk has them. */
+export const itemStampOf = (
+  { candidates, unconfirmed = [] }: Seen,
+  terms: ReturnType<typeof stampedTerms>,
+): number => stampOf([candidates.map(({ name, stands }) => [name, stands]), unconfirmed, terms])

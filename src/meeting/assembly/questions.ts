@@ -16,7 +16,7 @@ import { noRules } from './commands.ts'
 import { censusLine, heldVotes } from '../voting/lines.ts'
 import { quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
-import { hasChanged } from '../parts/agenda/desk-data.ts'
+import { stampRefusal } from '../parts/agenda/desk-data.ts'
 import { declarationRefusal, findReplaced } from '../parts/declared/put.ts'
 import { subjectIn } from '../parts/declared/subjects.ts'
 import { putLines } from '../parts/agenda/put-lines.ts'
@@ -133,7 +133,8 @@ function withAttendance(
   const subject = subjectIn({ ...draft, ...words, item })
   const notDeclared = declarationRefusal(assembly, subject)
   if (notDeclared) return notDeclared
-  if (hasChanged(assembly, onItem, draft.itemStamp)) return refuse('itemChanged')
+  const outdated = stampRefusal(assembly, onItem, draft.itemStamp)
+  if (outdated) return outdated
   const repeats = findReplaced(assembly, subject)?.poll ?? draft.repeats
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })

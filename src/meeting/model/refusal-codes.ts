@@ -599,7 +599,7 @@ export const refusalCodes = {
     '`item`, `items`, `details` or `rules`, whose `base` is not that of what is stored; `vote.plan` with an outdated `baseStamp`',
   ),
   itemChanged: forPeople(
-    'This item has changed meanwhile',
+    '{title} has changed meanwhile',
     '`item` or `newpoll`, whose [`itemStamp`](../clients/agenda-protocol.md#stamps) is outdated',
   ),
   officeTwice: forPeople(

@@ -62,7 +62,7 @@ import { isGuest, nameIn } from '../../voting/names.ts'
 import { wordsIn } from '../../voting/words.ts'
 import { erasesUnseen } from '../../../hub/base-stamps.ts'
 import { notingLateChanges, withActs } from './acts.ts'
-import { deskItems, deskNews, mayChangeTerms, hasChanged, termsAtDesk } from './desk-data.ts'
+import { deskItems, deskNews, mayChangeTerms, stampRefusal, termsAtDesk } from './desk-data.ts'
 import { votedOn, withResults } from './results.ts'
 import { rivalsOf } from './standing/relations.ts'
 import { descendantsOf } from './tree.ts'
@@ -117,7 +117,8 @@ function patchItem(
       : become(before, addItem(before, patch, null, isFixed, nextItemId(assembly)))
   const asked = itemAsked(before, poll, id)
   const known = itemOf(before, id)
-  if (hasChanged(assembly, known, itemStamp)) return refuse('itemChanged')
+  const outdated = stampRefusal(assembly, known, itemStamp)
+  if (outdated) return outdated
   const declined = known?.proposed && patch.state === 'withdrawn' && { isDeclined: true }
   const after = changeItem(before, id, { ...patch, ...declined }, { asked, isFixed, keepsRivals })
   if (isRejection(after)) return after

@@ -1,5 +1,7 @@
 // What only chairs and secretaries are sent of the agenda. Each draft includes the terms that its item inherits.
 
+import type { Rejection } from '../../../hub/rejection.ts'
+import { refuse } from '../../model/rejections.ts'
 import type { Assembly } from '../../model/assembly.ts'
 import type { Fact } from '../../model/facts.ts'
 import type { DeskData, ItemNews, MoverNews } from './data.ts'
@@ -35,9 +37,15 @@ export function termsAtDesk(assembly: Prepared, item: Item): ReturnType<typeof s
   return stampedTerms(draft ? { ...draft, majority } : null)
 }
 
-/** Whether an item is no longer as the sender of this stamp saw it. */
-export const hasChanged = (assembly: Prepared, item: Item | undefined, stamp: number | undefined): boolean =>
-  item !== undefined && stamp !== undefined && stamp !== itemStampOf(item, termsAtDesk(assembly, item))
+/** Refuses a command whose item is no longer as the sender of this stamp saw it. */
+export function stampRefusal(
+  assembly: Prepared,
+  item: Item | undefined,
+  stamp: number | undefined,
+): Rejection | null {
+  if (!item || stamp === undefined || stamp === itemStampOf(item, termsAtDesk(assembly, item))) return null
+  return refuse('itemChanged', { title: item.title })
+}
 
 const moverNews = ({ roll }: WithRoll, { proposed, by }: Item): MoverNews | undefined =>
   proposed && by !== null && roll && !isEntitled(roll, by) ? { isMoverVoteless: true } : undefined

@@ -79,7 +79,7 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     const desk = await twoChairs(t, [fee], amend('100', '150'), amend('March', 'May'), ...carry(2))
     await mainButton(desk.chair, 'Confirm the text').waitFor()
     await desk.stall(() => goOn(desk.chair, 'Confirm the text'), ...carry(3))
-    await desk.refused(/has just changed this item/)
+    await desk.refused(/has just changed “Fee”/)
     await press(button(desk.chair, 'Confirm the text'))
     await mainButton(desk.chair, 'Put to the vote').waitFor()
     assert.equal((await desk.stored())[0].text, 'The fee is 150.\nIt is due in May.')
@@ -90,7 +90,7 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     await goOn(desk.chair, 'Put to the vote')
     const secret = { type: 'item', item: 1, draft: { question: '', mode: 'secret' } }
     await desk.stall(() => goOn(desk.chair, 'Start the vote'), secret)
-    await desk.refused(/has just changed this item/)
+    await desk.refused(/has just changed “Fee”/)
     assert.deepEqual(await desk.questions(), [])
   })
 
@@ -104,7 +104,7 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     const electAll = button(desk.chair, 'Elect unopposed: the 3 ticked offices')
     await electAll.waitFor()
     await desk.stall(() => press(electAll), { type: 'nominate', item: 3, user: desk.meeting.user(2) })
-    await desk.refused(/has just changed this item/)
+    await desk.refused(/has just changed “Treasurer”/)
     await lookAt(desk.chair, 'stalled-press')
     assert.deepEqual(await desk.questions(), ['Chair'])
   })

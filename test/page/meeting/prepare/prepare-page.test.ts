@@ -50,7 +50,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
 
   test('the first rules allow proxies if one from the site has come', async (t) => {
     const { meeting, chair } = await begin(t, null)
-    await served.sql`
+    await sql`
       update membership_membermeetingkey set proxyname = 'Pat', proxyaccesskey = 'x'
       where meeting_id = ${meeting.id} and member_id = ${meeting.user(2)}`
     await meeting.join(2)

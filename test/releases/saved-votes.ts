@@ -31,7 +31,10 @@ export const schemaOf090 = 163
 /** That release brought adjournments, substitutes, and postal ballots in the box. */
 export const schemaOf0100 = 179
 
-const lastSchema = schemaOf0100
+/** That release brought offices under one item, and a vote's final attendance. */
+export const schemaOf0110 = 188
+
+const lastSchema = schemaOf0110
 
 /** The dumps of the `last` release are played in the first tier, and `older` ones in the second. */
 export type DumpAge = 'last' | 'older'

@@ -44,7 +44,7 @@ function testDump(name: string): void {
         assert.deepEqual(within(await readStanding(club), left.standing), left.standing)
       })
 
-    test('both verifiers accept the signed minutes under their check code, and only edits and postal ballots raise their format', async () => {
+    test('both verifiers accept the signed minutes under their check code, and only edits, postal ballots and absences raise their format', async () => {
       for (const { id, key, title } of left.meetings) {
         const { text } = await club.request('GET', `/meeting/${id}/${key}/minutes.json`, {})
         const { status, texts } = await verifyBoth(JSON.parse(text), {
@@ -55,6 +55,7 @@ function testDump(name: string): void {
         assert.equal(JSON.parse(text).format === 'plenum-minutes-7', title === 'Harbour', title)
         assert.equal(JSON.parse(text).format === 'plenum-minutes-8', title === 'Stores', title)
         assert.equal(JSON.parse(text).format === 'plenum-minutes-9', title === 'Trailer', title)
+        assert.equal(JSON.parse(text).format === 'plenum-minutes-10', title === 'Autumn', title)
       }
     })
 

@@ -20,6 +20,7 @@ import {
   schemaOf080,
   schemaOf090,
   schemaOf0100,
+  schemaOf0110,
 } from './saved-votes.ts'
 import { enterForm } from './running-votes.ts'
 import { readStanding } from './statements.ts'
@@ -360,6 +361,29 @@ async function congress(club: Association, ids: Ids): Promise<number> {
   return meeting.id
 }
 
+/** An office under its item, a present wording, and somebody who had gone, in `plenum-minutes-10`. This needs a release from 0.11.0 on. */
+async function boardMeeting(club: Association, ids: Ids): Promise<number> {
+  const meeting = new RealMeeting(club, ids)
+  const statutes = item('Notice', 'The notice is four weeks.', { presentWording: 'The notice is two weeks.' })
+  await meeting.call([{ kind: 'election', title: 'Board' }, statutes], {}, { title: 'Autumn', zone: 'UTC' })
+  const treasurer = { kind: 'election', title: 'Treasurer', people: { candidates: [ids.Cy] } }
+  await meeting.give({ type: 'items', parent: meeting.item('Board').id, items: [treasurer] })
+  await meeting.give({ type: 'checkin', user: ids.Gus, way: 'device' })
+  await meeting.open('Ada', 'Bo', 'Cy', 'Di', 'Ed', 'Fay')
+  const oneName = { kind: 'election', answers: ['Cy Holm'], election: { method: 'each', seats: 1 } }
+  await meeting.declare('Treasurer', { result: 'elected', winners: [0] }, oneName)
+  await meeting.accept('Treasurer', 'Cy Holm')
+  const { attendance } = await meeting.put('Notice', { purpose: 'motion', manner: 'hands' }, (poll) =>
+    meeting.give(
+      { type: 'papercount', poll, totals: { papers: 6, tally: [4, 2, 0] } },
+      { type: 'confirmcount', poll, version: 1, gone: [ids.Gus] },
+    ),
+  )
+  assert.deepEqual(attendance.gone, [ids.Gus])
+  await meeting.finish()
+  return meeting.id
+}
+
 /** Two postal ballots in the box decide, in `plenum-minutes-9`. This needs a release from 0.10.0 on. */
 async function postalVote(club: Association, { Ada, Bo, Cy, Di, Ed, Fay, Gus }: Ids): Promise<number> {
   const people = await makeElection(club, {
@@ -441,6 +465,7 @@ export async function settle(club: Association, schema: number) {
     ...(schema >= schemaOf090 ? [await publish(club, await onlineMeeting(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf0100 ? [await publish(club, await congress(club, ids), ids.Ada, true)] : []),
     ...(schema >= schemaOf0100 ? [await publish(club, await postalVote(club, ids), ids.Ada, true)] : []),
+    ...(schema >= schemaOf0110 ? [await publish(club, await boardMeeting(club, ids), ids.Ada, true)] : []),
   ]
   const { token } = await connectProgram(club, 'Website')
   const standing = schema >= schemaOf090 ? await storeStanding(club, ids) : undefined

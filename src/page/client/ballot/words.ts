@@ -3,12 +3,14 @@
 import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-word.ts'
 import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
 import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
-import { asAmended } from '../../../meeting/parts/agenda/standing/amended.ts'
+import { asAmended, isOvertaken } from '../../../meeting/parts/agenda/standing/amended.ts'
+import { editsOf } from '../../../meeting/parts/agenda/standing/edits.ts'
 import { hasNumbers } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
-import { numberedText } from '../../../meeting/parts/agenda/standing/work-in.ts'
+import { numberedText, withUnconfirmed } from '../../../meeting/parts/agenda/standing/work-in.ts'
 import { besideCarried, carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
 import { amendedMotion } from '../../../meeting/parts/agenda/tree.ts'
 import { type PutWords, textToShow } from '../../../meeting/voting/words.ts'
+import { mergeText } from '../kit/merge-text.ts'
 import { type Item, type ShownWords, textBelow, withText } from '../live/assembly/items.ts'
 import { fold } from '../live/prepared.ts'
 import type { Result } from '../live/protocol.ts'
@@ -63,11 +65,36 @@ export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
     : { text, original: present.text }
 }
 
+/** Null if the same words have changed in both. */
+function withChangedWords(present: string, { original, text }: Item): string | null {
+  if (!original) return null
+  const others = editsOf(original, present)
+  const isClash = editsOf(original, text).some((own) =>
+    others.some(({ from, to }) => from <= own.to && own.from <= to),
+  )
+  return isClash ? null : mergeText(original, text, present)
+}
+
+/**
+ * 0.10.0 put an amendment into a paragraph whose other sentences had changed. A vote that it began keeps those words on its
+ * ballot, and the chair words the result. Null for any other vote.
+ */
+function wordsInChangedParagraph(agenda: readonly Item[], item: Item): ShownWords | null {
+  const motion = agenda.find(({ id }) => id === amendedMotion(item))
+  if (!motion || item.outcome?.verdict === 'carried') return null
+  const { text: present, toWord } = withUnconfirmed(agenda, motion)
+  const original = toWord.reduce((words, one) => withChangedWords(words, one) ?? words, present)
+  if (original === present && !isOvertaken(present, besideCarried(agenda, motion, item))) return null
+  const text = withChangedWords(original, item)
+  return text === null ? null : { text, original, numbers: numberedText(agenda, motion, original).numbers }
+}
+
 /** The text that voters see under a question. */
 export function wordsBelow(vote: Asked, agenda: readonly Item[]): ShownWords {
   const words = wordsAsPut(vote, agenda)
   const item = agenda.find((one) => one === words)
-  return item?.kind === 'amendment' ? wordsNow(agenda, { ...item, voted: false }) : words
+  if (item?.kind !== 'amendment') return words
+  return wordsInChangedParagraph(agenda, item) ?? wordsNow(agenda, { ...item, voted: false })
 }
 
 /** The whole text of an amendment would hide its change in a long motion, and lack what another amendment has changed. */

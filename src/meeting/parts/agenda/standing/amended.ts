@@ -143,3 +143,14 @@ export function goesBeyond(present: string, amendment: Amendment, text: string):
   }
   return worded.length > room || !lines.startsWith(between[0] ?? '') || !lines.endsWith(between.at(-1) ?? '')
 }
+
+/** Whether a person who had to write an amendment into the present text has left one of its places as it was. */
+export function isLeftOut(present: string, amendment: Amendment, text: string): boolean {
+  const typed = compare(present, text).changes
+  const meets = (one: Run, other: Run): boolean =>
+    isAddition(one) || isAddition(other)
+      ? one.from <= other.to && other.from <= one.to
+      : one.from < other.to && other.from < one.to
+  if (!amendment.original) return typed.length === 0
+  return placedIn(present, amendment).some((place) => !typed.some((change) => meets(change, place)))
+}

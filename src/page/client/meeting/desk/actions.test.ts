@@ -161,6 +161,24 @@ test('amendments come before their motion and lead back to it, with the carried 
   )
 })
 
+test('the desk asks before it confirms a text that lacks a carried amendment', () => {
+  const fee = (sum: number, month: string, last = 'We sing.'): string =>
+    `Pay ${sum}. It is due in ${month}.\n${last}`
+  const original = fee(120, 'May')
+  const state = stateOf([
+    motion({ state: 'now', text: original, amended: true, unconfirmed: [2, 3] }),
+    amendment(2, fee(110, 'May'), { ...carried, original }),
+    amendment(3, fee(120, 'June', 'We hum.'), { ...carried, original, label: '1.2' }),
+  ])
+  function askedAbout(wording?: string): unknown[] {
+    const { main, beside } = desk(state, 0, { wording })
+    return [main, beside].map(({ ask, values }) => ask && values.labels)
+  }
+  for (const lacking of [undefined, fee(110, 'June'), fee(110, 'May', 'We hum.')])
+    assert.deepEqual(askedAbout(lacking), ['1.2', '1.2'])
+  assert.deepEqual(askedAbout(fee(110, 'June', 'We hum.')), [undefined, undefined])
+})
+
 test('an amendment that is in the text already is not worked in again', () => {
   const [moved, withFine] = ['Pay 120 in May', 'Pay 120 in May or be fined']
   const agenda = [

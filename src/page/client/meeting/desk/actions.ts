@@ -428,13 +428,19 @@ function withOffices(state: State, heading: Item, actions: Actions): Actions {
 const atOwnStep = (state: State, item: Item, actions: Actions): Actions =>
   withDemanded(state, withOffices(state, item, withSubItems(state, item, actions)))
 
-function atAmended(state: State, item: Item, text: string): Actions {
+function atAmended(state: State, { item, text, unworded }: Extract<Phase, { type: 'amended' }>): Actions {
   const give: Command[] = [{ type: 'item', item: item.id, ...withBase({ text }, item) }]
-  const confirm: Action = { says: 'do.confirm', give }
+  const ask = { title: 'ask.lacking', more: 'ask.lackingMore', yes: 'do.confirm' } as const
+  const values = { n: unworded.length, labels: t.list(unworded.map(({ label }) => label)) }
+  const confirm: Action = { says: 'do.confirm', give, ...(unworded.length > 0 && { ask, values }) }
   if (openAmendments(state.agenda, item).length > 0 || nextClauseOf(state.agenda, item) || !isChair(state))
     return { main: confirm, links: [] }
   return {
-    main: { says: 'do.confirmAndPut', give, set: put(state, withText(item, text), { isReworded: true }) },
+    main: {
+      ...confirm,
+      says: 'do.confirmAndPut',
+      set: put(state, withText(item, text), { isReworded: true }),
+    },
     beside: confirm,
     links: [],
   }
@@ -706,7 +712,7 @@ function forChair(state: State, phase: Phase): Actions {
         links: [],
       }
     case 'amended':
-      return atAmended(state, phase.item, phase.text)
+      return atAmended(state, phase)
     case 'overtaken':
       return atOvertaken(state, phase)
     case 'review':

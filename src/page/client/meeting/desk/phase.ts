@@ -9,6 +9,7 @@ import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import {
   asWorded,
   clashesIn,
+  isLeftOut,
   isOvertaken,
   wordsAtClashes,
 } from '../../../../meeting/parts/agenda/standing/amended.ts'
@@ -73,8 +74,8 @@ export type Phase =
   | { type: 'nominations'; item: Item; seats: number | null }
   | { type: 'amending'; item: Item; amending: Amending }
   | { type: 'dividing'; item: Item; dividing: Dividing }
-  /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. */
-  | { type: 'amended'; item: Item; text: string; toWord: Item[] }
+  /** `text` has the carried amendments worked in, except for `toWord`, which a person has to word. The `unworded` of those are still missing. */
+  | { type: 'amended'; item: Item; text: string; toWord: Item[]; unworded: Item[] }
   /** `text` is the motion's `present` text with the amendment's changes that still fit, and with the `fields` at its `clashes`. */
   | {
       type: 'overtaken'
@@ -120,7 +121,8 @@ export function isTieOpen(state: State): boolean {
 
 function amendedOf({ agenda }: State, item: Item, wording: string | undefined): Phase {
   const { text, toWord } = withUnconfirmed(agenda, item)
-  return { type: 'amended', item, text: wording ?? text, toWord }
+  const unworded = toWord.filter((one) => isLeftOut(text, besideCarried(agenda, item, one), wording ?? text))
+  return { type: 'amended', item, text: wording ?? text, toWord, unworded }
 }
 
 function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording']): Phase | null {

@@ -129,11 +129,8 @@ function play(random: Random, seen: Set<string>): void {
     if (waiting.length === 0) return
     const before = itemOf(1)
     const one = besideCarried(agenda(), before, random.pick(waiting))
-    // Nobody can trace a copy, nor a paragraph in words that were annulled.
-    const isTraceable =
-      !hasCopies &&
-      [before.text, one.original, one.text].every(hasNoCopies) &&
-      carried.some((earlier) => earlier.before === one.original)
+    // Nobody can trace a copy.
+    const isTraceable = !hasCopies && [before.text, one.original, one.text].every(hasNoCopies)
     if (carried.length > 0 && random.chance(0.15)) {
       const last = carried.pop()
       give({ type: 'annul', item: last.id, reason: 'Miscounted' })
@@ -146,7 +143,8 @@ function play(random: Random, seen: Set<string>): void {
         }
     } else if (isOvertaken(before.text, one)) {
       assert.equal(ask(hold({ item: one.id, purpose: 'amendment' })[0]), 'amendmentOvertaken')
-      if (isTraceable) assertFieldsReach(before, one)
+      const isOnAnnulled = !carried.some((earlier) => earlier.before === one.original)
+      if (isTraceable && !isOnAnnulled) assertFieldsReach(before, one)
       const fields = wordsAtClashes(before.text, one).map((words) => words && `${words} Or ${step}.`)
       const reword = { type: 'reword', original: before.text, text: asWorded(before.text, one, fields) }
       give({ item: one.id, ...(random.chance(0.3) || !fields.some(Boolean) ? { type: 'fall' } : reword) })

@@ -10,7 +10,8 @@ const whole = (text: string): string => text.replaceAll('|', '\n')
 const barred = (text: string): string => text.replaceAll('\n', '|')
 
 function afterBoth(original: string, carried: string, second: string): string {
-  return barred(asAmended(whole(carried), { original: whole(original), text: whole(second) }) ?? 'asked')
+  const first = { original: whole(original), text: whole(carried) }
+  return barred(asAmended(first.text, { ...first, text: whole(second), carried: [first] }) ?? 'asked')
 }
 
 const spend = (sum: string, on: string): string => `The board may spend up to ${sum} euros on ${on}.`
@@ -39,8 +40,8 @@ testRows('an amendment whose paragraphs are unchanged is worked in as it was mov
   ['We pay. Bo sings.|C', 'We pay. Bo sings.|M|C', 'We pay.|Bo sings.|C', 'We pay.|Bo sings.|M|C'],
   ['We pay. Bo sings.|C', 'We pay.|Bo sings.|C', 'We pay. Bo sings.|N|C', 'We pay.|Bo sings.|N|C'],
   ['A|B|C|D', 'B|C|D|A', 'A|B|c|D', 'B|c|D|A'],
-  ['H|D|J|D', 'h|D|J|D', 'H|D|J|d', 'h|D|J|d'],
-  ['A|D|D|Y|Z', 'A|D|D|N|Y|Z', 'A|d|D|Y|z', 'A|d|D|N|Y|z'],
+  ['H|D|J|D', 'H|D|J|D', 'H|D|J|d', 'H|D|J|d'],
+  ['A|D|D|Y|Z', 'A|D|D|N|Y|Z', 'A|D|D|Y|z', 'A|D|D|N|Y|z'],
   ['A|Pay 5 in März|C', 'A|Pay\u00a05 in Ma\u0308rz|c', 'A|Pay 6|C', 'A|Pay 6|c'],
 ])
 
@@ -71,6 +72,17 @@ testRows('a paragraph that a carried amendment has rewritten is still the same p
   [['A|B|C', 'A|X|C'], 'A|Y|C', 'asked'],
   [['A|B|C', 'A|X|C'], 'A|X|B|C', 'asked'],
 ])
+
+testRows('the chair is asked which of identical paragraphs is meant, once the text has changed', afterEach, [
+  [['A|D|D|D', 'A|D|D', 'A|D|D|D', 'a|D|D|D'], 'A|D|D|d', 'asked'],
+  [['H|D|J|D', 'h|D|J|D'], 'H|D|J|d', 'asked'],
+])
+
+test('the chair is asked about an addition after words that were annulled', () => {
+  const moving = { original: whole('A|B|C|D'), text: whole('A|C|D|B') }
+  const addition = { original: whole('A|X|C|D'), text: whole('A|X|N|C|D'), carried: [moving] }
+  assert.equal(asAmended(moving.text, addition), null)
+})
 
 testRows('the chair is asked where a paragraph has changed, or its place is in doubt', afterBoth, [
   ['We pay 5. In May.', 'We pay 6. In May.', 'We pay 5. In June.', 'asked'],
@@ -155,6 +167,21 @@ testRows(
     ['N|A|X|Z|C|Y|E', true],
     ['N|A|C|Y|E|Z', true],
     ['Z|N|A|C|Y|E', true],
+  ],
+)
+
+testRows(
+  'a moved paragraph that has become two is offered whole, and a rewording has room for that',
+  (present: string) => {
+    const amendment = { original: whole('We pay. Bo sings.|B|C'), text: whole('B|C|We pay. Bo sings.') }
+    const fields = wordsAtClashes(whole(present), amendment)
+    const offered = asWorded(whole(present), amendment, fields)
+    const areBeyond = [offered, `${offered}\nZ`].map((text) => goesBeyond(whole(present), amendment, text))
+    return [barred(fields[1]), ...areBeyond]
+  },
+  [
+    ['We pay.|Bo sings.|B|C', ['We pay.|Bo sings.', false, true]],
+    ['X|Y|B|C', ['X|Y', false, true]],
   ],
 )
 

@@ -129,7 +129,9 @@ export function asAmended(present: string, amendment: Amendment): string | null 
 /** Whether a rewording touches a paragraph that the amendment leaves alone, or brings more paragraphs than it does. */
 export function goesBeyond(present: string, amendment: Amendment, text: string): boolean {
   const [had, worded, placed] = [keysOf(present), keysOf(text), placedIn(present, amendment)]
-  const room = placed.reduce((sum, change) => sum + Math.max(0, growthOf([change])), had.length)
+  const sizeOf = (change: PlacedChange): number =>
+    Math.max(growthOf([change]), isAddition(change) ? broughtBy(change, present, amendment).length : 0)
+  const room = placed.reduce((sum, change) => sum + sizeOf(change), had.length)
   const linesOf = (keys: readonly string[]): string => `\n${keys.map((key) => `${key}\n`).join('')}`
   const between = [...placed, { from: had.length }].map(({ from }, n) =>
     linesOf(had.slice(placed[n - 1]?.to ?? 0, from)),

@@ -37,7 +37,7 @@ function placesNow(span: Span, since: ChangesSince): Span[] {
 export function placeNow(paragraph: number, since: ChangesSince): Span {
   const moved = since.moves.get(paragraph)
   return moved === undefined
-    ? inPlaceOf({ from: paragraph, to: paragraph + 1 }, since.steps)
+    ? inPlaceOf({ from: paragraph, to: paragraph + 1 }, since.changes)
     : { from: moved, to: moved + 1 }
 }
 
@@ -51,11 +51,15 @@ function placeOfAddition({ from }: Run, since: ChangesSince): Span {
   return { from: at, to: at }
 }
 
-/** Whether an addition falls within a rewritten passage, or was to stand before a first paragraph that has been moved. */
+/**
+ * Whether an addition follows a paragraph that cannot be traced, falls within a rewritten passage, or was to stand before a
+ * first paragraph that has been moved.
+ */
 const hasLostPlace = (addition: Run, since: ChangesSince): boolean =>
   addition.from === 0
     ? since.moves.has(0)
-    : !since.moves.has(addition.from - 1) && overlapping(addition, since.changes).length > 0
+    : since.untraced.has(addition.from - 1) ||
+      (!since.moves.has(addition.from - 1) && overlapping(addition, since.changes).length > 0)
 
 const continues = (change: PlacedChange, last: PlacedChange): boolean =>
   change.from === last.to && last.asMoved.some((own) => change.asMoved.includes(own))

@@ -1,14 +1,6 @@
 // How a motion has changed since an amendment was moved. Pages import this file, so it must import nothing server-only.
 
-import {
-  compare,
-  type Comparison,
-  isAddition,
-  movesIn,
-  positions,
-  type Run,
-  withSplitsJoined,
-} from './comparison.ts'
+import { compare, type Comparison, movesIn, positions, type Run, withSplitsJoined } from './comparison.ts'
 
 /**
  * `text` is the motion as the amendment would leave it, and `original` the text that it was moved on. One that has yet to
@@ -25,6 +17,8 @@ export type ChangesSince = Pick<Comparison, 'after' | 'steps' | 'changes'> &
     /** The present position of each paragraph that was moved, by its earlier one. */
     moves: ReadonlyMap<number, number>
     confusable: ReadonlySet<string>
+    /** The earlier positions of the words that an annulment or an edit has taken away. Their paragraph may be anywhere now. */
+    untraced: ReadonlySet<number>
   }>
 
 function copiesIn(keys: readonly string[]): Map<string, number> {
@@ -48,20 +42,20 @@ function passedIn({ before, after, changes }: Comparison): string[] {
   )
 }
 
-/** The paragraphs of which nobody can tell which copy is which: their number has changed, or something was moved or put between them. */
+/** Once a text has changed, nobody can tell which copy of a paragraph is which. */
 function confusableIn(comparison: Comparison): Set<string> {
-  const { before, after, changes } = comparison
+  const { before, after } = comparison
   const [had, has] = [copiesIn(before), copiesIn(after)]
-  const struck = new Set(changes.flatMap(({ from, to }) => before.slice(from, to)))
-  const isReordered = changes.some(({ start, end }) => after.slice(start, end).some((key) => struck.has(key)))
-  const parted = changes.filter(
-    (change) => isAddition(change) && before[change.from - 1] === before[change.to],
-  )
   return new Set([
-    ...before.filter((key) => had.get(key) !== has.get(key) || (isReordered && had.get(key) !== 1)),
-    ...parted.flatMap(({ to }) => before[to] ?? []),
+    ...before.filter((key) => had.get(key) !== 1 || has.get(key) !== 1),
     ...passedIn(comparison),
   ])
+}
+
+/** The keys of the paragraphs that an amendment changes or strikes. */
+function keysChangedBy({ text, original = text }: Amendment): string[] {
+  const { before, steps } = compare(original, text)
+  return steps.flatMap(({ from, to }) => before.slice(from, to))
 }
 
 /** The keys of the paragraphs that an amendment rewrites in their place, each with the key that it gets. */
@@ -115,11 +109,13 @@ export function comparedSince(
   const steps = [...aligned.steps, ...rewritten].sort(
     (one, other) => one.from - other.from || one.start - other.start,
   )
+  const traced = new Set([...after, ...carried.flatMap(keysChangedBy)])
   return {
     after,
     steps,
     changes: withSplitsJoined(steps, before, after),
     moves: movesIn(aligned),
-    confusable: confusableIn(aligned),
+    confusable: plain.changes.length === 0 ? new Set() : confusableIn(aligned),
+    untraced: new Set(before.flatMap((key, n) => (traced.has(key) ? [] : n))),
   }
 }

@@ -4,7 +4,7 @@ import type { MotionOutcome } from '../../../meeting/documents/decision/outcome-
 import { recommendationOf } from '../../../meeting/parts/agenda/data.ts'
 import { jointWords, withoutRepeatedTitles } from '../../../meeting/parts/agenda/joint-words.ts'
 import { asAmended, isOvertaken } from '../../../meeting/parts/agenda/standing/amended.ts'
-import { editsOf } from '../../../meeting/parts/agenda/standing/edits.ts'
+import { changeSameWords } from '../../../meeting/parts/agenda/standing/edits.ts'
 import { hasNumbers } from '../../../meeting/parts/agenda/standing/paragraphs.ts'
 import { numberedText, withUnconfirmed } from '../../../meeting/parts/agenda/standing/work-in.ts'
 import { besideCarried, carriedAmendments } from '../../../meeting/parts/agenda/standing/wording.ts'
@@ -66,14 +66,8 @@ export function wordsNow(agenda: readonly Item[], item: Item): ShownWords {
 }
 
 /** Null if the same words have changed in both. */
-function withChangedWords(present: string, { original, text }: Item): string | null {
-  if (!original) return null
-  const others = editsOf(original, present)
-  const isClash = editsOf(original, text).some((own) =>
-    others.some(({ from, to }) => from <= own.to && own.from <= to),
-  )
-  return isClash ? null : mergeText(original, text, present)
-}
+const withChangedWords = (present: string, { original, text }: Item): string | null =>
+  !original || changeSameWords(original, text, present) ? null : mergeText(original, text, present)
 
 /**
  * 0.10.0 put an amendment into a paragraph whose other sentences had changed. A vote that it began keeps those words on its

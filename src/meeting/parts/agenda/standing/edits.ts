@@ -71,3 +71,11 @@ export function editsOf(before: string, after: string): Edit[] {
     return struck === '' && added === '' ? [] : [{ from, to, added }]
   })
 }
+
+/** Whether two wordings of a text have changed it at the same place. */
+export function changeSameWords(original: string, one: string, other: string): boolean {
+  const edits = editsOf(original, one)
+  return editsOf(original, other).some(({ from, to }) =>
+    edits.some((edit) => from <= edit.to && edit.from <= to),
+  )
+}

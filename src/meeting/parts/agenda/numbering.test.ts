@@ -67,3 +67,25 @@ testMeetings(
     [motion('Short'), amend('We do not.', { item: 4 }), numbered(5, undefined)],
   ],
 )
+
+const wordedBack = text.replace('1002', '22')
+
+testMeetings(
+  'a struck paragraph that is worded back in has its number again',
+  [
+    motion('Programme', { text }),
+    [struck, text.replace('1002', '2').replace(paragraphOf(4), `${paragraphOf(4)}\nWe sing.`)].map((one) =>
+      amend(one),
+    ),
+    [open, carry(2), edit(1, { text: struck })],
+  ],
+  [
+    [wordedBack, '1-5'],
+    [wordedBack.replace(paragraphOf(4), `${paragraphOf(4)}\nWe sing.`), '1-4 4a 5'],
+    [struck.replace(paragraphOf(4), `${paragraphOf(4)}\nWe sing.`), '1 3-4 4a 5'],
+  ].map(([worded, numbers]) => [
+    { type: 'reword', item: 3, original: struck, text: worded },
+    [carry(3), edit(1, { text: worded })],
+    numbered(1, numbers),
+  ]),
+)

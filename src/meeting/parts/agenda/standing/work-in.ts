@@ -5,12 +5,19 @@ import { amendedMotion, type TreeItem } from '../tree.ts'
 import { asAmended, stepsIn } from './amended.ts'
 import type { Run } from './comparison.ts'
 import { renumbered } from './numbers.ts'
-import { hasNumbers, type NumberedText } from './paragraphs.ts'
+import { hasNumbers, type NumberedText, numbersOf, paragraphsOf } from './paragraphs.ts'
+import { type NumberedAmendment, numbersChangedBy } from './passages.ts'
 
 type Amendment = { text: string; original?: string }
 
 type AgendaItem = TreeItem &
-  Amendment & { title: string; numbers?: string; unconfirmed?: readonly number[]; outcome?: ItemOutcome }
+  Amendment & {
+    title: string
+    numbers?: string
+    unconfirmed?: readonly number[]
+    outcome?: ItemOutcome
+    asMoved?: NumberedAmendment
+  }
 
 /**
  * Applies each amendment once, in this order, to a text that has the `confirmed` ones. `toWord` are those that a person
@@ -62,6 +69,16 @@ function textsAmended(items: readonly AgendaItem[], { id }: AgendaItem): Numbere
   return Array.from(texts, ([text, numbers]) => ({ text, numbers }))
 }
 
+/** A reworded amendment's own paragraphs, with the numbers that it was moved on. It may bring a struck one back. */
+function paragraphsReworded({ text, asMoved }: AgendaItem): NumberedText[] {
+  if (!asMoved?.original) return []
+  const own = numbersChangedBy(asMoved)
+  const numbers = numbersOf({ text, numbers: renumbered({ ...asMoved, text: asMoved.original }, text) })
+  return paragraphsOf(text).flatMap((words, n) =>
+    own.includes(numbers[n] ?? '') ? { text: words, numbers: numbers[n] } : [],
+  )
+}
+
 /** The `presentText` with its numbers, or a text that is `edited` from it. A short motion has none. */
 export function numberedText(
   items: readonly AgendaItem[],
@@ -70,16 +87,16 @@ export function numberedText(
 ): NumberedText {
   if (!hasNumbers(motion)) return { text: edited ?? presentText(items, motion) }
   let known: NumberedText = { text: motion.text, numbers: motion.numbers }
-  function follow(text: string, steps?: Run[]): void {
+  function follow(text: string, steps?: Run[], reworded: NumberedText[] = []): void {
     if (text !== known.text)
-      known = { text, numbers: renumbered(known, text, textsAmended(items, motion), steps) }
+      known = { text, numbers: renumbered(known, text, [...reworded, ...textsAmended(items, motion)], steps) }
   }
   // By the amendments' own steps, or a paragraph that is added beside a struck one would take its number.
   const unconfirmed = unconfirmedOf(items, motion)
   for (const [n, one] of unconfirmed.entries()) {
     const amendment = { ...one, carried: [...confirmedOf(items, motion), ...unconfirmed.slice(0, n)] }
     const text = asAmended(known.text, amendment)
-    if (text !== null) follow(text, stepsIn(known.text, amendment))
+    if (text !== null) follow(text, stepsIn(known.text, amendment), paragraphsReworded(one))
   }
   follow(edited ?? known.text)
   return known

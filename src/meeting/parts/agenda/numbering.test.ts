@@ -89,3 +89,24 @@ testMeetings(
     numbered(1, numbers),
   ]),
 )
+
+const lastFirst = (last: string): string => `${last}\n${programme(4)}`
+const addedBeside = `${lastFirst(paragraphOf(5).replace('1005', '5'))}\nWe sing.`
+
+testMeetings(
+  'a moved paragraph keeps its number when a rewording adds one at its old place',
+  [
+    motion('Programme', { text }),
+    [lastFirst(paragraphOf(5)), `${programme(4)}\nWe sing.\n${paragraphOf(5).replace('1005', '5')}`].map(
+      (one) => amend(one),
+    ),
+    [open, carry(2), edit(1, { text: lastFirst(paragraphOf(5)) })],
+  ],
+  [
+    [
+      { type: 'reword', item: 3, original: lastFirst(paragraphOf(5)), text: addedBeside },
+      [carry(3), edit(1, { text: addedBeside })],
+      numbered(1, '5 1-4 4a'),
+    ],
+  ],
+)

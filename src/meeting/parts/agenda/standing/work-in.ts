@@ -69,13 +69,14 @@ function textsAmended(items: readonly AgendaItem[], { id }: AgendaItem): Numbere
   return Array.from(texts, ([text, numbers]) => ({ text, numbers }))
 }
 
-/** A reworded amendment's own paragraphs, with the numbers that it was moved on. It may bring a struck one back. */
-function paragraphsReworded({ text, asMoved }: AgendaItem): NumberedText[] {
+/** The struck paragraphs that a reworded amendment brings back, with the numbers that it was moved on. */
+function paragraphsWordedBack(present: NumberedText, { text, asMoved }: AgendaItem): NumberedText[] {
   if (!asMoved?.original) return []
-  const own = numbersChangedBy(asMoved)
+  const left = numbersOf(present)
+  const struck = numbersChangedBy(asMoved).filter((number) => !left.includes(number))
   const numbers = numbersOf({ text, numbers: renumbered({ ...asMoved, text: asMoved.original }, text) })
   return paragraphsOf(text).flatMap((words, n) =>
-    own.includes(numbers[n] ?? '') ? { text: words, numbers: numbers[n] } : [],
+    struck.includes(numbers[n] ?? '') ? { text: words, numbers: numbers[n] } : [],
   )
 }
 
@@ -87,16 +88,19 @@ export function numberedText(
 ): NumberedText {
   if (!hasNumbers(motion)) return { text: edited ?? presentText(items, motion) }
   let known: NumberedText = { text: motion.text, numbers: motion.numbers }
-  function follow(text: string, steps?: Run[], reworded: NumberedText[] = []): void {
+  function follow(text: string, steps?: Run[], wordedBack: NumberedText[] = []): void {
     if (text !== known.text)
-      known = { text, numbers: renumbered(known, text, [...reworded, ...textsAmended(items, motion)], steps) }
+      known = {
+        text,
+        numbers: renumbered(known, text, [...wordedBack, ...textsAmended(items, motion)], steps),
+      }
   }
   // By the amendments' own steps, or a paragraph that is added beside a struck one would take its number.
   const unconfirmed = unconfirmedOf(items, motion)
   for (const [n, one] of unconfirmed.entries()) {
     const amendment = { ...one, carried: [...confirmedOf(items, motion), ...unconfirmed.slice(0, n)] }
     const text = asAmended(known.text, amendment)
-    if (text !== null) follow(text, stepsIn(known.text, amendment), paragraphsReworded(one))
+    if (text !== null) follow(text, stepsIn(known.text, amendment), paragraphsWordedBack(known, one))
   }
   follow(edited ?? known.text)
   return known

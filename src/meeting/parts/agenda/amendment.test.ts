@@ -93,7 +93,7 @@ testMeetings(
     [amend(long.replace('1002', '7').replace('1004', '8')), placed('2', '4')],
     [amend(long.replace(' 1003', '')), placed('3')],
     [amend(`${long}\nWe sing.`), placed('5')],
-    [amend(long.replace('year. Branch 2', 'year.\nBranch 2')), placed('1', '2')],
+    [amend(long.replace('year. Branch 2', 'year.\nBranch 2')), placed('2')],
     [amend(`${long}\nWe sing.`, { title: 'Songs' }), item(2, { places: null })],
     [amend(`${long}\nWe sing.`), edit(2, { title: 'Songs' }), item(2, { places: null })],
     [

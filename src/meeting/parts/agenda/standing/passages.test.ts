@@ -55,6 +55,14 @@ test('a passage has its stored number, and older minutes keep a changed paragrap
   assert.deepEqual(places(both), ['2'])
 })
 
+test('a split is one passage, so that no half of it is named after a paragraph that may have been moved', () => {
+  const split = { ...edited('30,000. ', '30,000.\n'), numbers: '1-4' }
+  assert.deepEqual(
+    passagesOf(split).map(({ place }) => place),
+    [{ kind: 'one', from: '3', to: '3' }],
+  )
+})
+
 test('an addition is shown after the paragraph that it would follow now', () => {
   const present = { text: `${motion}\nWe dance.`, numbers: '1-4 4a' }
   const [passage] = passagesOf({ ...edited(last, `${last}\nWe sing.`), numbers: '1-4' }, 20, present)

@@ -42,7 +42,7 @@ const runsByLine = /* @__PURE__ */ remembered((original, text): Run[] => {
 })
 
 const stepsOf = ({ original = '', text, numbers }: NumberedAmendment): readonly Run[] =>
-  numbers ? compare(original, text).steps : runsByLine(original, text)
+  numbers ? compare(original, text).changes : runsByLine(original, text)
 
 export function placeOf({ from, to }: Run, numbers: readonly string[]): Place {
   const kind = to === 0 ? 'first' : from === to ? 'after' : from + 1 === to ? 'one' : 'several'

@@ -82,6 +82,13 @@ test('the chair is asked about an addition after words that were annulled', () =
   const moving = { original: whole('A|B|C|D'), text: whole('A|C|D|B') }
   const addition = { original: whole('A|X|C|D'), text: whole('A|X|N|C|D'), carried: [moving] }
   assert.equal(asAmended(moving.text, addition), null)
+  assert.equal(asAmended(whole('A|B|C|D'), { original: whole('A|B|D'), text: whole('A|B|N|D') }), null)
+})
+
+test('a paragraph that was moved behind a rewritten one is no half of that', () => {
+  const [rewritten, moved] = [`A|B|C|X|Z`, `A|B|C|X|${party}|Z`]
+  const texts = [`${party}|A|B|C|${repairs}|Z`, `${party}|${rewritten}`, moved]
+  assert.equal(afterEach(texts, `${party}|A|B|C|${repairs}|N|Z`), `A|B|C|X|N|${party}|Z`)
 })
 
 testRows('the chair is asked where a paragraph has changed, or its place is in doubt', afterBoth, [

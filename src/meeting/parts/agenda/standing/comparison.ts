@@ -111,7 +111,7 @@ function stepsOf(run: Run, before: string[], after: string[]): Run[] {
   return split(run)
 }
 
-/** Joins an addition with the reworded paragraph beside it, if it has taken words from that. */
+/** Joins an addition with the reworded paragraph beside it, if it has taken words from that. A moved paragraph has not. */
 export function withSplitsJoined(
   steps: readonly Run[],
   before: readonly string[],
@@ -120,7 +120,8 @@ export function withSplitsJoined(
   const isPartOf = (addition: Run, reworded: Run): boolean => {
     const rest = wordsIn(after.slice(reworded.start, reworded.end).join(' '))
     const lost = Array.from(wordsIn(before[reworded.from])).filter((word) => !rest.has(word))
-    return likeness(new Set(lost), wordsIn(after.slice(addition.start, addition.end).join(' '))) > 0
+    const added = after.slice(addition.start, addition.end)
+    return !added.some((key) => before.includes(key)) && likeness(new Set(lost), wordsIn(added.join(' '))) > 0
   }
   const changes: Run[] = []
   for (const step of steps) {

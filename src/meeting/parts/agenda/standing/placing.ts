@@ -52,14 +52,16 @@ function placeOfAddition({ from }: Run, since: ChangesSince): Span {
 }
 
 /**
- * Whether an addition follows a paragraph that cannot be traced, falls within a rewritten passage, or was to stand before a
- * first paragraph that has been moved.
+ * Whether an addition followed or would now follow a paragraph that cannot be traced, falls within a rewritten passage, or
+ * was to stand before a first paragraph that has been moved.
  */
-const hasLostPlace = (addition: Run, since: ChangesSince): boolean =>
-  addition.from === 0
+function hasLostPlace(addition: Run, since: ChangesSince): boolean {
+  const followed = [since.before[addition.from - 1], since.after[placeOfAddition(addition, since).from - 1]]
+  if (followed.some((key = '') => since.untraced.has(key))) return true
+  return addition.from === 0
     ? since.moves.has(0)
-    : since.untraced.has(addition.from - 1) ||
-      (!since.moves.has(addition.from - 1) && overlapping(addition, since.changes).length > 0)
+    : !since.moves.has(addition.from - 1) && overlapping(addition, since.changes).length > 0
+}
 
 const continues = (change: PlacedChange, last: PlacedChange): boolean =>
   change.from === last.to && last.asMoved.some((own) => change.asMoved.includes(own))

@@ -12,13 +12,13 @@ export type Amendment = Readonly<{
   carried?: readonly Amendment[]
 }>
 
-export type ChangesSince = Pick<Comparison, 'after' | 'steps' | 'changes'> &
+export type ChangesSince = Pick<Comparison, 'before' | 'after' | 'steps' | 'changes'> &
   Readonly<{
     /** The present position of each paragraph that was moved, by its earlier one. */
     moves: ReadonlyMap<number, number>
     confusable: ReadonlySet<string>
-    /** The earlier positions of the words that an annulment or an edit has taken away. Their paragraph may be anywhere now. */
-    untraced: ReadonlySet<number>
+    /** The keys that an annulment or an edit has taken away or brought. Nobody can tell which paragraphs those are. */
+    untraced: ReadonlySet<string>
   }>
 
 function copiesIn(keys: readonly string[]): Map<string, number> {
@@ -52,10 +52,10 @@ function confusableIn(comparison: Comparison): Set<string> {
   ])
 }
 
-/** The keys of the paragraphs that an amendment changes or strikes. */
-function keysChangedBy({ text, original = text }: Amendment): string[] {
-  const { before, steps } = compare(original, text)
-  return steps.flatMap(({ from, to }) => before.slice(from, to))
+/** The keys that only one of two texts has. */
+function keysChanged({ before, after }: Comparison): string[] {
+  const [had, has] = [new Set(before), new Set(after)]
+  return [...before, ...after].filter((key) => had.has(key) !== has.has(key))
 }
 
 /** The keys of the paragraphs that an amendment rewrites in their place, each with the key that it gets. */
@@ -109,13 +109,14 @@ export function comparedSince(
   const steps = [...aligned.steps, ...rewritten].sort(
     (one, other) => one.from - other.from || one.start - other.start,
   )
-  const traced = new Set([...after, ...carried.flatMap(keysChangedBy)])
+  const traced = new Set(carried.flatMap(({ text, original = text }) => keysChanged(compare(original, text))))
   return {
+    before,
     after,
     steps,
     changes: withSplitsJoined(steps, before, after),
     moves: movesIn(aligned),
     confusable: plain.changes.length === 0 ? new Set() : confusableIn(aligned),
-    untraced: new Set(before.flatMap((key, n) => (traced.has(key) ? [] : n))),
+    untraced: new Set(keysChanged(plain).filter((key) => !traced.has(key))),
   }
 }

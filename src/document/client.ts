@@ -10,13 +10,13 @@ import type { Audience, Listener } from './announce.ts'
 import type { Permissions } from './draft.ts'
 import { Fragmenter, Reassembler } from './fragments.ts'
 import {
-  appendHead,
   type Command,
   errorMessage,
   type Fault,
   fault,
   faults,
   type Init,
+  openingHead,
   parseCommand,
   parseInit,
   parseInitHead,
@@ -196,11 +196,11 @@ export class DocumentClient implements SocketHandlers, Holder, Listener, Sender 
     if (!permissions.read) this.fail(faults.denied)
   }
 
-  /** Sets the client's room and starting offset. Its commands are queued until it is live. */
-  attach(room: DocumentClientRoom, offset: number): void {
+  /** Sets the client's room, its document's number and the starting offset. Its commands are queued until it is live. */
+  attach(room: DocumentClientRoom, number: string, offset: number): void {
     this.#room = room
     this.behind = offset
-    this.#fragmenter = new Fragmenter(appendHead(this.version, offset), this.maxFrameBytes)
+    this.#fragmenter = new Fragmenter(openingHead(this.init, number, offset), this.maxFrameBytes)
     // Release the id and data, which may be large and are no longer needed.
     const none = Buffer.alloc(0)
     this.#init = { ...this.init, id: none, data: none }

@@ -88,7 +88,14 @@ test('keys are encoded one after another', () => {
 const said = (message: Buffer): string => message.toString('hex')
 
 test('the worked examples of client messages are parsed byte for byte', () => {
-  const init = { type: 'init', maxFrameBytes: 102_400, mode: 'openOrCreate', offset: 0, id: Buffer.from('d') }
+  const init = {
+    type: 'init',
+    maxFrameBytes: 102_400,
+    mode: 'openOrCreate',
+    wantsGeneration: false,
+    offset: 0,
+    id: Buffer.from('d'),
+  }
   assert.deepEqual(parseInit(hex('01 00 0002 00000000 00 0000000000000000 01 64')), {
     ...init,
     version: 2,

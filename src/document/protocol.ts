@@ -44,6 +44,8 @@ export type Init = Readonly<{
   /** The largest frame that the client accepts. */
   maxFrameBytes: number
   mode: Mode
+  /** Whether the first append shall have the document's generation. Zwibbler's clients never ask for it. */
+  wantsGeneration: boolean
   offset: number
   /** A document id, token or JWT. */
   id: Buffer
@@ -119,6 +121,7 @@ export function parseInitHead(bytes: Buffer): (Omit<Init, 'data'> & { length: nu
     version,
     maxFrameBytes: classOf(maxFrameBytes),
     mode: modeOf(bytes.readUInt8(8)),
+    wantsGeneration: version === 3 && bytes.readUInt32BE(9) !== 0,
     offset: readOffset(bytes, at.offset),
     id: bytes.subarray(at.id, at.id + length),
     length: at.id + length,
@@ -195,6 +198,14 @@ const appendHeadLength = (version: Version): number => (version === 2 ? 10 : 14)
 /** The header of an append in the given protocol version. */
 export function appendHead(version: Version, offset: number): Buffer {
   return writeAppendHead(Buffer.allocUnsafe(appendHeadLength(version)), 0, version, offset)
+}
+
+/** The header of the append that answers `init`. `number` is the document's primary key, which no other has had. */
+export function openingHead({ version, wantsGeneration }: Init, number: string, offset: number): Buffer {
+  const head = appendHead(version, offset)
+  // 0 stands for no generation.
+  if (wantsGeneration) head.writeUInt32BE(Number(number) % 2 ** 32 || 1, 2)
+  return head
 }
 
 /** The most data that an append can have and still fit into a frame of any client. */

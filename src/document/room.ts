@@ -234,7 +234,7 @@ export class DocumentRoom implements DocumentClientRoom {
       const { view, offset } = opened
       if (this.#closed || view !== this.#replica.view) throw new RoomClosed()
       if (this.#replica.subscribers.size === 0) this.#deps.onUse(view.number, true)
-      client.attach(this, offset)
+      client.attach(this, view.number, offset)
       this.#log('documentEntered', client)
       this.#replica.subscribe(client, offset)
     } catch (error) {

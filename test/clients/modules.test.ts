@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { createServer } from 'node:net'
 import { after, test, type TestContext } from 'node:test'
 import { sign } from 'hono/jwt'
 import { enroll } from '../support/assembly.ts'
@@ -10,6 +11,7 @@ import { importModule, outcomeOf } from '../support/modules.ts'
 import { apiSecret, jwtSecret } from '../support/presence-client.ts'
 import { secretMotion, secretRules } from '../support/secret-vote.ts'
 import { startPlenum } from '../support/server.ts'
+import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { until } from '../support/until.ts'
 
 const db = await createDatabase()
@@ -175,4 +177,59 @@ test('topics renew a token that expires, follow other patterns, and end without 
   await until('that has come', () => heard.length === 2)
   assert.deepEqual([heard, reader.state.topics], [['club.news', 'club.boats'], ['club.#']])
   assert.equal(await endingOf(connect(t, 'topics', { topics: ['#'] })), 'token')
+})
+
+const manageDocument = async (method: string, documentID: string, more = {}): Promise<number> =>
+  (await manage(plenum, { method, documentID, ...more }, { user: 'app', password: apiSecret })).status
+
+const deadEnd = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1')
+after(() => deadEnd.close())
+
+/** Opens a document on a line that `whileAway` breaks for as long as its argument takes. */
+async function openOnWeakLine(t: TestContext, id: string) {
+  const proxy = await openTcpProxy(plenum.port)
+  const client = connect(t, 'document', { url: `ws://127.0.0.1:${proxy.port}/socket`, id })
+  t.after(() => proxy.close())
+  await reaches(client, 'online')
+  async function whileAway(act: () => unknown): Promise<void> {
+    proxy.lead(deadEnd.address().port)
+    proxy.cut()
+    await reaches(client, 'waiting')
+    await act()
+    proxy.lead(plenum.port)
+    client.retryNow()
+    await until('it is back, or has ended', () => ['online', 'ended'].includes(client.state.phase))
+  }
+  return { client, proxy, whileAway }
+}
+
+test('a document that was replaced meanwhile is gone, whatever the new one has', async (t) => {
+  for (const [n, contents] of ['a new longer text\n', 'new\n', 'old\nand more\n', 'x'].entries()) {
+    const id = `replaced ${n}`
+    const { client, whileAway } = await openOnWeakLine(t, id)
+    let text = ''
+    client.ondata = (bytes) => (text += Buffer.from(bytes).toString())
+    await client.append('old\n')
+    const saved = { id, offset: client.length, generation: client.generation }
+    await whileAway(() => reaches(connect(t, 'document', saved), 'online'))
+    assert.equal(client.state.phase, 'online')
+    await whileAway(async () => {
+      await manageDocument('deleteDocument', id)
+      await manageDocument('createDocument', id, { contents })
+    })
+    assert.deepEqual([client.state.ending, text], ['gone', 'old\n'])
+    assert.equal(await endingOf(connect(t, 'document', saved)), 'gone')
+  }
+})
+
+test('a client that resumes does not create a deleted document again', async (t) => {
+  for (const text of ['abc', '']) {
+    const id = `deleted ${text}`
+    const { client, whileAway } = await openOnWeakLine(t, id)
+    await client.append(text)
+    await whileAway(() => manageDocument('deleteDocument', id))
+    assert.deepEqual([client.state.ending, await manageDocument('checkDocument', id)], ['gone', 404])
+  }
+  assert.equal(await endingOf(connect(t, 'document', { id: 'deleted', offset: 3 })), 'gone')
+  assert.equal(await manageDocument('checkDocument', 'deleted'), 404)
 })

@@ -88,7 +88,8 @@ export class SketchClient {
   }
 
   start(): void {
-    const options = { url: this.#url, id: this.#id, offset: this.#document?.length ?? 0 }
+    const { length: offset = 0, generation = 0 } = this.#document ?? {}
+    const options = { url: this.#url, id: this.#id, offset, generation }
     const shared = new SharedDocument(options, (obstacle) => this.#update({ obstacle }))
     shared.onstate = (state) => this.#follow(state)
     shared.ondata = (data) => this.#take(data)

@@ -3,15 +3,17 @@
 export interface Options {
   /** The websocket's URL, `wss://…/socket`. It defaults to the server that served this module. */
   url?: string
-  /** The document's id, or a token or JWT for it. A missing document is created. */
+  /** The document's id, or a token or JWT for it. A missing document is created, unless you resume it. */
   id: string
-  /** How many of its bytes you have already. */
+  /** To resume: how many of its bytes you have already. */
   offset?: number
+  /** To resume: the `generation` that those bytes came from. */
+  generation?: number
 }
 
 /**
- * The reason for a final disconnect. `left`: `leave()` was called; `gone`: the document was deleted, or replaced by a
- * shorter one; `denied`: the token does not allow it; `origin`: this page is not in the server's `-document-origin`;
+ * The reason for a final disconnect. `left`: `leave()` was called; `gone`: the document was deleted or replaced;
+ * `denied`: the token does not allow it; `origin`: this page is not in the server's `-document-origin`;
  * `refused`: see `message`.
  */
 export type Ending = 'left' | 'gone' | 'denied' | 'origin' | 'refused'
@@ -37,6 +39,8 @@ export interface SharedDocument {
   readonly state: State
   /** How many bytes have come. */
   readonly length: number
+  /** Tells this document from others that have had its id. It is 0 until the document is open. */
+  readonly generation: number
   /** The keys that have a value. It is empty while there is no connection. */
   readonly keys: ReadonlyMap<string, string>
   onstate: ((state: State) => void) | null

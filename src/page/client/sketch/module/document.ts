@@ -37,6 +37,7 @@ const bytesOf = (data: Uint8Array | string): Bytes =>
 export class SharedDocument implements api.SharedDocument {
   state: api.State = { phase: 'connecting' }
   length: number
+  generation: number
   onstate: api.SharedDocument['onstate'] = null
   ondata: api.SharedDocument['ondata'] = null
   onkeys: api.SharedDocument['onkeys'] = null
@@ -50,10 +51,11 @@ export class SharedDocument implements api.SharedDocument {
   #complaint: string | null = null
 
   constructor(
-    { url, id, offset = 0 }: api.Options & { url: string },
+    { url, id, offset = 0, generation = 0 }: api.Options & { url: string },
     obstructed: (obstacle: Obstacle | null) => void,
   ) {
     this.length = offset
+    this.generation = generation
     this.#socket = new Socket({
       open: () => {
         this.#change({ phase: 'connecting' })
@@ -61,7 +63,7 @@ export class SharedDocument implements api.SharedDocument {
         return new WebSocket(url)
       },
       opened: () => {
-        this.#send(initMessage(id, this.length))
+        this.#send(initMessage(id, this.length, { mayCreate: this.generation === 0 && this.length === 0 }))
         // Its answer follows the document and its keys.
         this.#send(ping)
       },
@@ -128,6 +130,9 @@ export class SharedDocument implements api.SharedDocument {
     const heard = parseMessage(message)
     switch (heard.type) {
       case 'append':
+        this.generation ||= heard.generation
+        if (heard.generation !== 0 && heard.generation !== this.generation)
+          return this.end('gone', 'was replaced')
         // Bytes are missing or duplicated. Those that have come are still valid, so reconnect and fetch the rest.
         if (heard.offset !== this.length) return this.#socket.lose()
         this.#appends.saw(heard.offset, heard.data)

@@ -15,8 +15,8 @@ const bytes = (text: string): Bytes => Uint8Array.from(Buffer.from(text.replaceA
 
 test("sent messages match the protocol's examples", () => {
   assert.equal(
-    hex(initMessage('d', 0, Buffer.from('hi'))),
-    '01000003000000000000000000000000000000000000000001646869',
+    hex(initMessage('d', 2, { mayCreate: false })),
+    '0100000300000000010000000100000000000000020000000164',
   )
   assert.equal(hex(appendMessage(2, Buffer.from('abc'))), '0500000000000000000000000002616263')
   assert.equal(
@@ -26,8 +26,9 @@ test("sent messages match the protocol's examples", () => {
 })
 
 test("received messages are parsed as in the protocol's examples", () => {
-  assert.deepEqual(parseMessage(bytes('05 00 00000000 0000000000000002 58595a')), {
+  assert.deepEqual(parseMessage(bytes('05 00 00000007 0000000000000002 58595a')), {
     type: 'append',
+    generation: 7,
     offset: 2,
     data: bytes('58595a'),
   })

@@ -11,7 +11,8 @@ export type KeyChange = Key & { oldVersion: number; request: number; isStored?: 
 export type AppendResult = 'refused' | 'accepted' | 'notPermitted'
 
 export type ServerMessage =
-  | { type: 'append'; offset: number; data: Bytes }
+  /** `generation` is 0 except in a connection's first append. */
+  | { type: 'append'; generation: number; offset: number; data: Bytes }
   | { type: 'answer'; result: AppendResult; length: number }
   | { type: 'keys'; keys: Key[] }
   | { type: 'keyAnswer'; isDone: boolean; request: number }
@@ -29,17 +30,18 @@ const maxFrame = 102_400
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** Opens or creates the document, and requests everything after `offset`. */
-export function initMessage(id: string, offset: number, data: Uint8Array = new Uint8Array()): Bytes {
+/** Opens the document, and requests its generation and everything after `offset`. */
+export function initMessage(id: string, offset: number, { mayCreate = true } = {}): Bytes {
   const name = encoder.encode(id)
-  const message = new Uint8Array(headLengths.init + name.length + data.length)
+  const message = new Uint8Array(headLengths.init + name.length)
   const view = new DataView(message.buffer)
   view.setUint8(0, init)
   view.setUint16(2, 3)
+  view.setUint8(8, mayCreate ? 0 : 1)
+  view.setUint32(9, 1)
   view.setBigUint64(13, BigInt(offset))
   view.setUint32(21, name.length)
   message.set(name, headLengths.init)
-  message.set(data, headLengths.init + name.length)
   return message
 }
 
@@ -120,9 +122,19 @@ export function parseMessage(message: Bytes): ServerMessage {
   const view = new DataView(message.buffer, message.byteOffset, message.byteLength)
   switch (view.getUint8(0)) {
     case append2:
-      return { type: 'append', offset: Number(view.getBigUint64(2)), data: message.subarray(10) }
+      return {
+        type: 'append',
+        generation: 0,
+        offset: Number(view.getBigUint64(2)),
+        data: message.subarray(10),
+      }
     case append3:
-      return { type: 'append', offset: Number(view.getBigUint64(6)), data: message.subarray(14) }
+      return {
+        type: 'append',
+        generation: view.getUint32(2),
+        offset: Number(view.getBigUint64(6)),
+        data: message.subarray(14),
+      }
     case answer: {
       const result = results[view.getUint16(2)] ?? 'notPermitted'
       return { type: 'answer', result, length: Number(view.getBigUint64(4)) }

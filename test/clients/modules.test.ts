@@ -233,3 +233,34 @@ test('a client that resumes does not create a deleted document again', async (t)
   assert.equal(await endingOf(connect(t, 'document', { id: 'deleted', offset: 3 })), 'gone')
   assert.equal(await manageDocument('checkDocument', 'deleted'), 404)
 })
+
+test('a key that is set without a connection conflicts only with a change by somebody else', async (t) => {
+  const { client: ann, proxy, whileAway } = await openOnWeakLine(t, 'keys')
+  const setTitle = (client, value: string) => outcomeOf(client.setKey('title', value, { isStored: true }))
+  const outcomes = [setTitle(ann, 'one'), outcomeOf(ann.setKey('cursor', '1'))]
+  await Promise.all(outcomes)
+  await whileAway(() =>
+    outcomes.push(setTitle(ann, 'two'), setTitle(ann, 'three'), outcomeOf(ann.setKey('cursor', '2'))),
+  )
+  assert.deepEqual(await Promise.all(outcomes), Array(5).fill('done'))
+
+  const bob = connect(t, 'document', { id: 'keys' })
+  assert.equal(await setTitle(bob, 'four'), 'done')
+  await until('ann has it', () => ann.keys.get('title') === 'four')
+
+  proxy.holdAnswers()
+  const unanswered = [setTitle(ann, 'five'), setTitle(ann, 'six')]
+  await until('the first is stored', () => bob.keys.get('title') === 'five')
+  await whileAway(() => unanswered.push(setTitle(ann, 'seven')))
+  assert.deepEqual(await Promise.all(unanswered), ['unknown', 'done', 'done'])
+  await until('bob has it', () => bob.keys.get('title') === 'seven')
+
+  for (const value of ['by Bob', '']) {
+    const rivals = []
+    await whileAway(() => {
+      rivals.push(setTitle(ann, 'by Ann'), setTitle(bob, value))
+      return rivals[1]
+    })
+    assert.deepEqual([await Promise.all(rivals), ann.keys.get('title') ?? ''], [['conflict', 'done'], value])
+  }
+})

@@ -54,8 +54,8 @@ export interface SharedDocument {
   /** Appends right after the bytes that have come and one's own earlier appends, or not at all. Text goes as UTF-8. */
   append(data: Uint8Array | string): Promise<void>
   /**
-   * Sets a key, unless somebody has changed it unseen. Without `isStored` it ends with this connection, so set it again
-   * when `onstate` says `online`.
+   * Sets a key, unless somebody has changed it since this client saw it. Before the first `online`, it replaces any
+   * value. Without `isStored` it ends with this connection, so set it again when `onstate` says `online`.
    */
   setKey(name: string, value: string, options?: { isStored?: boolean }): Promise<void>
   /** Sends up to 64 KiB to the others who are there now. Returns false if there is no connection. */

@@ -143,7 +143,7 @@ export class SharedDocument implements api.SharedDocument {
         return this.#take(stored)
       }
       case 'keys':
-        for (const key of heard.keys) this.#keys.take(key)
+        for (const key of heard.keys) this.#keys.heard(key)
         return this.onkeys?.(this.keys)
       case 'keyAnswer':
         return heard.request === 0 ? this.#joined() : this.#keys.answered(heard.isDone)
@@ -158,6 +158,7 @@ export class SharedDocument implements api.SharedDocument {
   #joined(): void {
     if (this.state.phase === 'online') return
     this.#socket.joined()
+    this.#keys.joined()
     this.#change({ phase: 'online' })
   }
 

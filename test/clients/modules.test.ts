@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { createServer } from 'node:net'
 import { after, test, type TestContext } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import { sign } from 'hono/jwt'
 import { enroll } from '../support/assembly.ts'
 import { ChatClient, invite } from '../support/chat-client.ts'
@@ -8,7 +9,7 @@ import { createDatabase } from '../support/database.ts'
 import { manage } from '../support/manage.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { importModule, outcomeOf } from '../support/modules.ts'
-import { apiSecret, jwtSecret } from '../support/presence-client.ts'
+import { apiSecret, jwtSecret, presenceFlags, tokenOf } from '../support/presence-client.ts'
 import { secretMotion, secretRules } from '../support/secret-vote.ts'
 import { startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
@@ -19,7 +20,17 @@ const { sql } = db
 const plenum = await startPlenum({
   database: db.url,
   poll: 0.2,
-  flags: ['-chat', '-document', '-document-maxsize', '1', '-topic', 'local:', '-topic-publish', '#'],
+  flags: [
+    '-chat',
+    '-document',
+    '-document-maxsize',
+    '1',
+    '-topic',
+    'local:',
+    '-topic-publish',
+    '#',
+    ...(await presenceFlags(['-presence-watch', 'all'])),
+  ],
   env: { PLENUM_DOCUMENT_USER: 'app', PLENUM_DOCUMENT_PASSWORD: apiSecret, PLENUM_TOPIC_JWTKEY: jwtSecret },
 })
 after(async () => {
@@ -263,4 +274,46 @@ test('a key that is set without a connection conflicts only with a change by som
     })
     assert.deepEqual([await Promise.all(rivals), ann.keys.get('title') ?? ''], [['conflict', 'done'], value])
   }
+})
+
+const publisherToken = () =>
+  sign({ exp: Math.ceil(Date.now() / 1000) + 3600, topics: ['club.#'], publish: ['club.#'] }, jwtSecret)
+
+test('a command that no frame can hold is refused at once, and holds up no other', async (t) => {
+  const fixture = await createMeetingFixture(sql, plenum, 1)
+  const chat = connect(t, 'chat', { key: await invite(sql, 'Cid', 2) })
+  const meeting = connect(t, 'meeting', { meeting: fixture.id, key: fixture.key(0) })
+  const topics = connect(t, 'topics', { token: await publisherToken() })
+  const shared = connect(t, 'document', { id: 'long key' })
+  const presence = (await importModule('presence')).connect({
+    url: plenum.socketUrl('/ws/presence'),
+    token: () => tokenOf('cid'),
+  })
+  t.after(() => presence.leave())
+  const watch = (user: string) =>
+    presence
+      .watch([user])
+      .catch(({ message }) => Promise.reject(Object.assign(new Error(message), { code: message })))
+  const commands = {
+    chat: [(text) => chat.say(text), 70_000],
+    meeting: [(text) => meeting.say(text), 270_000],
+    question: [(question) => meeting.newPoll({ question, answers: ['Yes', 'No'], minutes: 5 }), 270_000],
+    topics: [(text) => topics.publish('club.news', text), 70_000],
+    key: [(text) => shared.setKey('note', text), 17 * 2 ** 20],
+    presence: [watch, 270_000],
+  } as const
+  await meeting.open()
+  const outcomes = {}
+  for (const [name, [send, bytes]] of Object.entries(commands)) {
+    const both = ['é'.repeat(bytes / 2), 'Hello'].map((text) => outcomeOf(send(text)))
+    outcomes[name] = await Promise.race([Promise.all(both), wait(3000, 'pending', { ref: false })])
+  }
+  assert.deepEqual(outcomes, {
+    chat: ['refused', 'done'],
+    meeting: ['messageTooLong', 'done'],
+    question: ['tooLong', 'done'],
+    topics: ['refused', 'done'],
+    key: ['tooLarge', 'done'],
+    presence: ['Too long', 'done'],
+  })
 })

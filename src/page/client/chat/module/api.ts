@@ -34,7 +34,7 @@ export type State =
   | { phase: 'ended'; ending: Ending }
 
 /**
- * A line that was not posted. `code` is `refused` if the server has refused it, `stale` if it has waited for a connection
+ * A line that was not posted. `code` is `refused` if the server does not take it, `stale` if it has waited for a connection
  * for an hour, `ended`, or `unknown` if it may have been posted.
  */
 export declare class Refusal extends Error {

@@ -1,9 +1,13 @@
+import { exceedsFrame } from '../../kit/module/frame-size.ts'
 import { PromisedCommands } from '../../kit/module/outbox.ts'
+import { Refusal } from '../../kit/module/refusal.ts'
 import { socketUrl } from '../../kit/module/server-url.ts'
 import type * as api from './api.ts'
 import { ChatConnection, type MessageCommand } from './connection.ts'
 
-export { Refusal } from '../../kit/module/refusal.ts'
+export { Refusal }
+
+const maxFrameBytes = 64 * 1024
 
 /** The module's entry point: see api.ts. */
 export const connect: typeof api.connect = (options) => {
@@ -26,10 +30,11 @@ export const connect: typeof api.connect = (options) => {
     },
     onstate: null,
     onmessage: null,
-    say(message) {
+    async say(message) {
+      if (exceedsFrame({ message }, maxFrameBytes)) throw new Refusal('refused', 'Message too long')
       const stored = outbox.add({ type: 'message', message }, connection.now)
       connection.sendDue()
-      return stored
+      await stored
     },
     retryNow: () => connection.retryNow(),
     leave: () => connection.end('left'),

@@ -1,4 +1,5 @@
 import { steadyNow } from '../../kit/clock.ts'
+import { exceedsFrame } from '../../kit/module/frame-size.ts'
 import { PromisedCommands } from '../../kit/module/outbox.ts'
 import { Refusal } from '../../kit/module/refusal.ts'
 import { Socket } from '../../kit/socket.ts'
@@ -30,6 +31,7 @@ type Followed = Extract<
 >
 
 const lookEveryMs = 1000
+const maxFrameBytes = 256 * 1024
 /** Without a poll's id these would go for whichever runs when they arrive. */
 const onRunningPoll = ['vote', 'endpoll', 'abortpoll', 'extendpoll', 'openurn']
 
@@ -118,7 +120,12 @@ export class Meeting implements api.Meeting {
   }
 
   async send(command: api.Frame): Promise<void> {
-    const done = this.#outbox.add(this.#withPoll(command) as Command, this.#now)
+    const whole = this.#withPoll(command)
+    if (exceedsFrame(whole, maxFrameBytes))
+      throw command.type === 'message'
+        ? new Refusal('messageTooLong', 'Message too long')
+        : new Refusal('tooLong', 'Too long')
+    const done = this.#outbox.add(whole as Command, this.#now)
     this.#sendDue()
     await done
   }

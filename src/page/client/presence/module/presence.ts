@@ -1,4 +1,5 @@
 import { isInBrowser } from '../../kit/heartbeat.ts'
+import { exceedsFrame } from '../../kit/module/frame-size.ts'
 import { Socket } from '../../kit/socket.ts'
 import { randomId } from '../../kit/id.ts'
 import type * as api from './api.ts'
@@ -40,6 +41,7 @@ type Command = { type: string; [field: string]: unknown }
 type Asked = { command: Command; resolve: (answer: unknown) => void; reject: (error: Error) => void }
 
 const gotMs = 300
+const maxFrameBytes = 256 * 1024
 /** A link without a channel for this long is requested again, because an introduction can be lost. */
 const mendMs = 10_000
 
@@ -267,6 +269,7 @@ export class Presence implements api.Presence {
     const id = randomId()
     return new Promise((resolve, reject) => {
       if (this.state.phase === 'ended') return reject(new Refusal(this.state.ending))
+      if (exceedsFrame(command, maxFrameBytes)) return reject(new Refusal('Too long'))
       this.#asked.set(id, { command, resolve, reject })
       if (this.#socket.isIn) this.#socket.say({ ...command, id })
     })

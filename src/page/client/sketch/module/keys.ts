@@ -1,7 +1,10 @@
 import { type Promised, inDoubt, Refusal } from '../../kit/module/refusal.ts'
-import type { Key, KeyChange } from './protocol.ts'
+import { type Key, type KeyChange, setKeyMessage } from './protocol.ts'
 
 type Change = Promised & { name: string; value: string; isStored: boolean }
+
+/** The server takes no larger key, and leaves one above its limit for messages unanswered. */
+const maxMessageBytes = 1024 * 1024
 
 const conflict = (): Refusal => new Refusal('conflict', 'The key has changed, or may not be set')
 
@@ -32,6 +35,8 @@ export class Keys {
   }
 
   set(name: string, value: string, isStored: boolean): Promise<void> {
+    if (setKeyMessage({ name, value, oldVersion: 0, version: 0, request: 0 }).length > maxMessageBytes)
+      return Promise.reject(new Refusal('tooLarge', 'The key is too long'))
     return new Promise((resolve, reject) => this.#unsent.push({ name, value, isStored, resolve, reject }))
   }
 

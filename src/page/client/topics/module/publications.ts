@@ -1,7 +1,10 @@
+import { exceedsFrame } from '../../kit/module/frame-size.ts'
 import { inDoubt, type Promised, Refusal } from '../../kit/module/refusal.ts'
 import type { Arrival } from './transports.ts'
 
 type Publication = Promised & { command: object; isSent: boolean }
+
+const maxFrameBytes = 64 * 1024
 
 /** The messages that wait to be published, or for their answer. The bus knows no ids, so none is sent twice. */
 export class Publications {
@@ -16,6 +19,7 @@ export class Publications {
     return new Promise((resolve, reject) => {
       // A copy shows at once what cannot be sent, and does not change while it waits.
       const command = JSON.parse(JSON.stringify({ type: 'publish', topic, body })) as object
+      if (exceedsFrame(command, maxFrameBytes)) return reject(new Refusal('refused', 'Message too long'))
       this.#waiting.set(String(++this.#lastId), { command, isSent: false, resolve, reject })
     })
   }

@@ -19,7 +19,7 @@ import {
   welcomeFrame,
 } from './protocol.ts'
 import { Reader, type Subscribed, type Topics } from './reader.ts'
-import { NotPublished } from './source.ts'
+import { NotConfirmed, NotPublished } from './source.ts'
 
 export type TopicClientDeps = {
   topics: Topics
@@ -42,10 +42,19 @@ const burst = 200
 const resuming = { burst: 20, perSecond: 1 }
 /** Limit of a client's publications that the bus has not confirmed yet. */
 const maxPublishing = 20
-const tooFast = reject('You are sending too fast', { again: true })
+/** Refuses a command that was surely not done, and may succeed later. */
+const busy = (text: string): Rejection => reject(text, { again: true, code: 'busy' })
+const tooFast = busy('You are sending too fast')
 const notText = reject('Only text frames of UTF-8 are understood')
 /** A fixed metric label, because the rejection texts quote client input. */
 const refusedCommand = 'Topic command refused'
+
+function rejectionOfPublication(error: unknown): Rejection {
+  if (!(error instanceof NotPublished))
+    return reject('The message may not have been published', { again: true })
+  if (error instanceof NotConfirmed) return reject(error.message, { again: true })
+  return error.again ? busy(error.message) : reject(error.message)
+}
 
 /** One websocket subscriber, speaking Moksha's protocol or `plenum.v1`. */
 export class TopicClient implements SocketHandlers {
@@ -174,13 +183,7 @@ export class TopicClient implements SocketHandlers {
       await topics.publish(topic, body)
       this.#acknowledge(id)
     } catch (error) {
-      const isOurs = error instanceof NotPublished
-      this.#refuse(
-        reject(isOurs ? error.message : 'The message may not have been published', {
-          again: !isOurs || error.again,
-        }),
-        id,
-      )
+      this.#refuse(rejectionOfPublication(error), id)
     } finally {
       this.#publishing--
     }

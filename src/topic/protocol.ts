@@ -148,8 +148,10 @@ export const inForce = (patterns: Subscribed['patterns']): { topics: string[]; p
 })
 
 /** `id` is the id of the failed command. */
-export const errorFrame = ({ text, again }: Rejection, id: string | null): Buffer =>
-  textFrame(JSON.stringify({ type: 'error', msg: text, ...(id !== null && { id }), ...(again && { again }) }))
+export const errorFrame = ({ text, again, code }: Rejection, id: string | null): Buffer =>
+  textFrame(
+    JSON.stringify({ type: 'error', msg: text, ...(id !== null && { id }), ...(again && { again, code }) }),
+  )
 
 /** A heartbeat with the reader's cursor: a page cannot otherwise tell whether an idle connection is alive. */
 export const tickFrame = (wire: Wire, cursor: string): Buffer =>

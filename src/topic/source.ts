@@ -102,3 +102,10 @@ export class NotPublished extends Error {
     this.again = again
   }
 }
+
+/** The broker has not said whether it accepted a message, so a retry may publish it twice. */
+export class NotConfirmed extends NotPublished {
+  constructor(message: string) {
+    super(message, true)
+  }
+}

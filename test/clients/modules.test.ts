@@ -317,3 +317,15 @@ test('a command that no frame can hold is refused at once, and holds up no other
     presence: ['Too long', 'done'],
   })
 })
+
+test('a publication over the rate limit fails as busy, and is not published', async (t) => {
+  const topics = connect(t, 'topics', { topics: ['club.burst'], token: await publisherToken() })
+  const heard = []
+  Object.assign(topics, { onmessage: ({ body }) => heard.push(body) })
+  const numbers = Array.from({ length: 260 }, (_, n) => n)
+  const outcomes = await Promise.all(numbers.map((n) => outcomeOf(topics.publish('club.burst', n))))
+  assert.deepEqual(new Set(outcomes), new Set(['done', 'busy']))
+  await connect(t, 'topics', { token: await publisherToken() }).publish('club.burst', 'end')
+  await until('all has come', () => heard.includes('end'))
+  assert.deepEqual(heard, [...numbers.filter((n) => outcomes[n] === 'done'), 'end'])
+})

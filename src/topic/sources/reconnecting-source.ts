@@ -4,6 +4,7 @@ import { describeError } from '../../db/pool.ts'
 import { backoffMs } from '../../edge/network/backoff.ts'
 import { inTime } from '../../edge/process/in-time.ts'
 import {
+  NotConfirmed,
   NotPublished,
   type Source,
   type SourceFault,
@@ -121,7 +122,7 @@ export class ReconnectingSource implements Source {
     } catch (error) {
       if (error instanceof NotPublished) throw error
       const reason = this.#reasonOf(error)
-      throw new NotPublished(`the message bus has not confirmed the message: ${reason}`, true)
+      throw new NotConfirmed(`the message bus has not confirmed the message: ${reason}`)
     } finally {
       this.#unconfirmed--
     }

@@ -1,4 +1,4 @@
-import { NotPublished } from '../source.ts'
+import { NotConfirmed, NotPublished } from '../source.ts'
 import type { Endpoint } from '../../edge/network/bus-url.ts'
 import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 
@@ -114,7 +114,7 @@ export class ZmqPublisher {
       if (!isMeant(waiting)) continue
       this.#waiting.delete(waiting)
       clearTimeout(waiting.timer)
-      waiting.settle(reason === null ? null : new NotPublished(reason, true))
+      waiting.settle(reason === null ? null : new NotConfirmed(reason))
     }
   }
 }

@@ -35,8 +35,8 @@ export type State =
   | { phase: 'ended'; ending: Ending }
 
 /**
- * A message that was not published. `code` is `refused`, `blocked` if the network lets no websocket through, `ended`, or
- * `unknown` if the bus may have it.
+ * A message that was not published. `code` is `refused`, `busy` if it can be sent again later, `blocked` if the network
+ * lets no websocket through, `ended`, or `unknown` if the bus may have it.
  */
 export declare class Refusal extends Error {
   readonly code: string

@@ -31,10 +31,11 @@ export class Publications {
     }
   }
 
-  answered({ id, error, again }: Arrival & { type: 'answer' }): void {
+  answered({ id, error, again, isBusy }: Arrival & { type: 'answer' }): void {
     const publication = this.#waiting.get(id)
     this.#waiting.delete(id)
     if (error === undefined) publication?.resolve()
+    else if (isBusy) publication?.reject(new Refusal('busy', error))
     else publication?.reject(new Refusal(again ? 'unknown' : 'refused', error))
   }
 

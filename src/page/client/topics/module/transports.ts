@@ -26,7 +26,7 @@ export type Arrival =
   | { type: 'joined'; replay: Replay }
   | { type: 'source'; isUp: boolean; hasGap: boolean }
   /** The answer to another command than the subscription. */
-  | { type: 'answer'; id: string; error?: string; again?: boolean }
+  | { type: 'answer'; id: string; error?: string; again?: boolean; isBusy?: boolean }
   /** The server's error for a refused part of the request. */
   | { type: 'refusal'; text: string }
   /** The browser is reconnecting automatically. */
@@ -62,6 +62,7 @@ type Frame = {
   msg?: string
   id?: string
   again?: boolean
+  code?: string
   data?: Served & {
     cursor?: string
     source?: string
@@ -100,7 +101,17 @@ const servedBy = ({ topics = [], prefixes = [] }: Served): Arrival => ({
 
 /** Parses a `plenum.v1` frame. */
 export function readFrame(text: string, parse: Parse): Arrival[] {
-  const { type, cursor = '', topic = '', body, msg = '', id, again = false, data = {} } = parse(text) as Frame
+  const {
+    type,
+    cursor = '',
+    topic = '',
+    body,
+    msg = '',
+    id,
+    again = false,
+    code,
+    data = {},
+  } = parse(text) as Frame
   switch (type) {
     case 'message':
       return [{ type, message: { cursor, topic, body, text } }]
@@ -115,7 +126,8 @@ export function readFrame(text: string, parse: Parse): Arrival[] {
         ? [servedBy(data), { type: 'joined', replay: data.replay ?? 'live' }]
         : [{ type: 'answer', id: data.id ?? '' }]
     case 'error': {
-      if (id !== undefined && id !== subscription) return [{ type: 'answer', id, error: msg, again }]
+      if (id !== undefined && id !== subscription)
+        return [{ type: 'answer', id, error: msg, again, isBusy: code === 'busy' }]
       const refusal = { type: 'refusal', text: msg } as const
       // The whole subscription was refused, but the connection stays open.
       return id === subscription ? [refusal, { type: 'joined', replay: 'live' }] : [refusal]

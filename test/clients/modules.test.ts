@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { after, test, type TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -328,4 +329,17 @@ test('a publication over the rate limit fails as busy, and is not published', as
   await connect(t, 'topics', { token: await publisherToken() }).publish('club.burst', 'end')
   await until('all has come', () => heard.includes('end'))
   assert.deepEqual(heard, [...numbers.filter((n) => outcomes[n] === 'done'), 'end'])
+})
+
+test("the manual's snippet for documents works on every run", async (t) => {
+  const page = await readFile(new URL('../../docs/clients/document.md', import.meta.url), 'utf8')
+  const [, snippet] = /```js\nimport .*\n([^`]*)```/.exec(page)
+  const { run } = await import(
+    `data:text/javascript,${encodeURIComponent(`export async function run(connect, console) {${snippet}}`)}`
+  )
+  for (const runs of [1, 2]) {
+    let printed = ''
+    await run((options) => connect(t, 'document', options), { log: (text: string) => (printed += text) })
+    assert.equal(printed, 'Apples\n'.repeat(runs))
+  }
 })

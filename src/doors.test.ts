@@ -188,6 +188,14 @@ const released = [
   '4b57387b22ba3f34',
   'b682802d7c6522e4',
   '440e8f2666ef19dd',
+  'd44ffc1adabd36a7',
+  '0d11e795184ce92d',
+  '568bb697ec1c3827',
+  '44841660828886bc',
+  '1e23589b2cc7e26a',
+  '117225a89f40eef2',
+  'cf228bd68adf25b9',
+  'c960e42586637016',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

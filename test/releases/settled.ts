@@ -373,10 +373,11 @@ async function boardMeeting(club: Association, ids: Ids): Promise<number> {
   const oneName = { kind: 'election', answers: ['Cy Holm'], election: { method: 'each', seats: 1 } }
   await meeting.declare('Treasurer', { result: 'elected', winners: [0] }, oneName)
   await meeting.accept('Treasurer', 'Cy Holm')
-  const { attendance } = await meeting.put('Notice', { purpose: 'motion', manner: 'hands' }, (poll) =>
+  const { attendance } = await meeting.put('Notice', { purpose: 'motion' }, (poll) =>
     meeting.give(
       { type: 'papercount', poll, totals: { papers: 6, tally: [4, 2, 0] } },
-      { type: 'confirmcount', poll, version: 1, gone: [ids.Gus] },
+      { type: 'confirmcount', poll, version: 1 },
+      { type: 'endpoll', poll, gone: [ids.Gus] },
     ),
   )
   assert.deepEqual(attendance.gone, [ids.Gus])

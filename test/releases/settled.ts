@@ -373,7 +373,7 @@ async function boardMeeting(club: Association, ids: Ids): Promise<number> {
   const oneName = { kind: 'election', answers: ['Cy Holm'], election: { method: 'each', seats: 1 } }
   await meeting.declare('Treasurer', { result: 'elected', winners: [0] }, oneName)
   await meeting.accept('Treasurer', 'Cy Holm')
-  const { attendance } = await meeting.put('Notice', { purpose: 'motion' }, (poll) =>
+  const { attendance } = await meeting.put('Notice', { purpose: 'motion', hallTotals: true }, (poll) =>
     meeting.give(
       { type: 'papercount', poll, totals: { papers: 6, tally: [4, 2, 0] } },
       { type: 'confirmcount', poll, version: 1 },

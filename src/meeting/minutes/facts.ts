@@ -337,7 +337,7 @@ export type LongFacts = {
   archive?: ArchiveFacts
 }
 
-/** Each release raises it, so that a print can say whether a later release has worded it. Nothing else depends on it. */
+/** Each release raises it, so that a print can say whether a later release has worded it. */
 export const currentEdition = 7
 
 export const formats = [

@@ -6,7 +6,7 @@ import { amendedMotion } from '../../parts/agenda/tree.ts'
 import { type Block, cautions, type Heading, lines, written } from './block.ts'
 import { breakBlocks } from './breaks.ts'
 import { changeBlocks, nameByPlaces, numberedBlocks, oldAndNewBlocks, withSealedNumbers } from './changes.ts'
-import { adoptedText, amendmentsLackingIn, isAdopted } from './decisions.ts'
+import { adoptedText, amendedHeading, amendmentsLackingIn, isAdopted } from './decisions.ts'
 import { type Entry, entriesOf } from './entries.ts'
 import { nominations } from './long.ts'
 import { fateBlocks, originBlocks, taskBlocks } from './follow-up.ts'
@@ -159,5 +159,8 @@ function amendedText(
   const isAmended = adopted.some((vote) =>
     amendments.some((one) => (vote.isOnWhole && vote.item === one) || vote.carriedItems.includes(one)),
   )
-  return written(t(isAmended ? 'asAmended' : 'asReworded'), withSealedNumbers(item, item.text))
+  return written(
+    t(isAmended ? amendedHeading(facts, item, votes) : 'asReworded'),
+    withSealedNumbers(item, item.text),
+  )
 }

@@ -3,9 +3,7 @@ import { acceptanceText, electedIn } from './acceptance.ts'
 import { restatedVoteTexts } from './afterwards.ts'
 import { announcementMarks } from './announced.ts'
 import { isPutIn } from './joint.ts'
-import { amendedMotion, subItemsOf } from '../../parts/agenda/tree.ts'
-import { changeSameWords } from '../../parts/agenda/standing/edits.ts'
-import { keysOf } from '../../parts/agenda/standing/paragraphs.ts'
+import { subItemsOf } from '../../parts/agenda/tree.ts'
 import { motionsAbove, wholeOf } from '../../parts/agenda/standing/relations.ts'
 import { withHeadings } from '../../parts/agenda/standing/wording.ts'
 import { standingTexts } from './standing.ts'
@@ -130,25 +128,23 @@ export const isAdopted = ({ poll, repeatedIn, yieldsTo, whole }: Vote): boolean 
   (repeatedIn ?? yieldsTo ?? whole) === undefined &&
   !poll.annulled
 
-/** Whether a text has nothing of an amendment, not even in other words or at another place. */
-function hasNothingOf(present: string, { original, text }: MinutesItem): boolean {
-  if (!original || changeSameWords(original, text, present)) return false
-  const added = new Set(keysOf(text)).difference(new Set(keysOf(original)))
-  return added.isDisjointFrom(new Set(keysOf(present)))
-}
-
-/**
- * The amendments that stand as carried, and that a motion's last text lacks. Where the facts name none, those are the last
- * ones of which the text has nothing, unless it was put to the vote.
- */
-export function amendmentsLackingIn(motion: MinutesItem, votes: readonly Vote[]): MinutesItem[] {
-  const { id, text, unconfirmed } = motion
-  const carried = votes
+/** The amendments that stand as carried, and that a motion's last text lacks. */
+export const amendmentsLackingIn = (
+  { unconfirmed = [] }: MinutesItem,
+  votes: readonly Vote[],
+): MinutesItem[] =>
+  votes
     .filter((vote) => vote.isOnWhole && isAdopted(vote))
-    .flatMap(({ item }) => (item && amendedMotion(item) === id ? item : []))
-  if (unconfirmed) return carried.filter((one) => unconfirmed.includes(one.id))
-  if (votes.some((vote) => isPutIn(vote, motion) || (vote.isOnWhole && vote.item === motion))) return []
-  return carried.slice(carried.findLastIndex((one) => !hasNothingOf(text, one)) + 1)
+    .flatMap(({ item }) => (item && unconfirmed.includes(item.id) ? item : []))
+
+/** Minutes from before the seventh edition do not tell whether a text that was never put has all its amendments. */
+export function amendedHeading(
+  { edition = 0 }: MinutesFacts,
+  motion: MinutesItem,
+  votes: readonly Vote[],
+): 'asAmended' | 'lastRecorded' {
+  const wasPut = votes.some((vote) => isPutIn(vote, motion) || (vote.isOnWhole && vote.item === motion))
+  return edition >= 7 || wasPut ? 'asAmended' : 'lastRecorded'
 }
 
 /** Whether a vote has carried what needs a second meeting. A side question on a motion has not. */

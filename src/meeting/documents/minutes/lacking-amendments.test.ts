@@ -13,7 +13,7 @@ const fee = (sum: number, month = 'May', last = 'We sing.'): string =>
 const moved = fee(120)
 
 /** The labels of the last text in the short and the full minutes, of a motion whose amendments were all carried. */
-function labelsOf(text: string, amended: string[], isPut = false): string[] {
+function labelsOf(text: string, amended: string[], { isPut = false, edition = 6 } = {}): string[] {
   const motion = { ...facts.items[1], id: 1, label: '1', kind: 'motion', title: 'Fee', text, moved }
   const amendments = amended.map((words, n) => ({
     ...motion,
@@ -32,22 +32,18 @@ function labelsOf(text: string, amended: string[], isPut = false): string[] {
     decision: { ...first.decision, number: n + 1, purpose: item.kind, text: item.text },
   }))
   const items = [{ ...motion, state: isPut ? 'done' : 'postponed' }, ...amendments]
-  const minutes = { ...sample, facts: { ...facts, edition: 6, items, polls } }
+  const minutes = { ...sample, facts: { ...facts, edition, items, polls } }
   return [true, false].map((isShort) => {
     const printed = textOf(printedMinutes(minutes, t, { isShort }), t)
-    return /As amended|As decided|Text before [^:]*/.exec(printed)?.[0] ?? ''
+    return /As amended|As decided|Last recorded text|Text before [^:]*/.exec(printed)?.[0] ?? ''
   })
 }
 
-const asAmended = ['As amended', 'As amended']
+const both = (label: string): string[] => [label, label]
+const amendments = [fee(110), fee(120, 'June')]
 
-testRows('minutes that name no unconfirmed amendments print no text as amended that lacks one', labelsOf, [
-  [fee(110), [fee(110), fee(120, 'May', 'We hum.')], ['', 'Text before amendment 1.2']],
-  [fee(110), [fee(110), fee(120, 'June'), `${moved}\nWe row.`], ['', 'Text before amendments 1.2 and 1.3']],
-  [fee(110, 'June'), [fee(110), fee(120, 'June')], asAmended],
-  [fee(110, 'early June'), [fee(110), fee(120, 'June')], asAmended],
-  [`${fee(110)}\nWe row!`, [fee(110), `${moved}\nWe row.`], asAmended],
-  [`We row.\n${fee(110)}`, [fee(110), `${moved}\nWe row.`], asAmended],
-  [fee(120, 'June'), [fee(110), fee(120, 'June')], asAmended],
-  [fee(110), [fee(110), fee(120, 'June')], true, ['', 'As decided']],
+testRows('a text is printed as amended only where the minutes know that it has all amendments', labelsOf, [
+  [fee(110), amendments, both('Last recorded text')],
+  [fee(110), amendments, { isPut: true }, ['', 'As decided']],
+  [`We row!\n${fee(110)}`, [fee(110), `${moved}\nwe row`], { edition: 7 }, both('As amended')],
 ])

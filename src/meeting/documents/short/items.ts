@@ -12,7 +12,7 @@ import { announcement } from '../minutes/announced.ts'
 import { asides, type Block, lines, withFullStop, written } from '../minutes/block.ts'
 import { breakBlocks } from '../minutes/breaks.ts'
 import { oldAndNewBlocks } from '../minutes/changes.ts'
-import { amendmentsLackingIn, decidedWords } from '../minutes/decisions.ts'
+import { amendedHeading, amendmentsLackingIn, decidedWords } from '../minutes/decisions.ts'
 import type { Entry } from '../minutes/entries.ts'
 import { fateBlocks, originBlocks, taskBlocks } from '../minutes/follow-up.ts'
 import { isPutIn, jointResults } from '../minutes/joint.ts'
@@ -222,7 +222,7 @@ export function itemBlocks(
         if (amendmentsLackingIn(item, votes).length > 0) return []
         const isNews = (item.moved ?? item.text) !== item.text && !isPrintedAtVote(item.text, item, votes)
         const words = isNews && !isAmendment(item) ? withNumbersCited(item, item.text, wording) : ''
-        return [...written(t('asAmended'), words), ...oldAndNewBlocks(item, t)]
+        return [...written(t(amendedHeading(facts, item, votes)), words), ...oldAndNewBlocks(item, t)]
       }
       case 'fate':
         return [

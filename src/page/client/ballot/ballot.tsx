@@ -14,7 +14,7 @@ import { adoptingAnswer } from '../../../meeting/parts/agenda/standing/adopting.
 import type { OldAndNew } from '../kit/changes.tsx'
 import { ClippedText } from './clipped-text.tsx'
 import { Alarm, Title } from './step.tsx'
-import { plainWording } from './plain-wording.tsx'
+import { isOutdated, plainWording } from './plain-wording.tsx'
 import type { AmendmentOnBallot } from './wording.tsx'
 import { sealSentences } from './tellers.tsx'
 import { answersOf, needsSentence } from './terms.ts'
@@ -97,7 +97,8 @@ export function Question({ state, poll, marks }: BallotProps): JSX.Element {
       {marks && words.original !== undefined ? (
         <marks.AmendmentOnBallot vote={poll} agenda={state.agenda} lines={linesFor(poll)} />
       ) : (
-        words.text !== '' && (
+        words.text !== '' &&
+        !isOutdated(state.agenda, words) && (
           <ClippedText lines={linesFor(poll)} usesRoom>
             {plainWording(words)}
           </ClippedText>

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
-import { noChromium, servePages } from '../../../support/browser.ts'
+import { noChromium, servePages, visit } from '../../../support/browser.ts'
 import { askAll, atDesk, confirm, goOn, mainButton, v1 } from '../../../support/desk-page.ts'
-import { assertInSight, button, press } from '../../../support/in-sight.ts'
+import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { lookAt, scrollAndPress } from '../../../support/preparing.ts'
 import { pressRare } from '../../../support/secretary-pages.ts'
 import { secretRules } from '../../../support/secret-vote.ts'
 import { currentRuntime } from '../../../support/server.ts'
+import { until } from '../../../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 const board = { title: 'Board', kind: 'election' }
@@ -68,10 +69,8 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
       },
       refused: (words: RegExp) => assertInSight(chair.locator('.desk-refusal').getByText(words)),
       stored: () => served.sql`select * from plenum.item where meeting_id = ${meeting.id} order by id`,
-      questions: async () =>
-        (await served.sql`select question from plenum.poll where meeting_id = ${meeting.id} order by id`).map(
-          ({ question }) => question,
-        ),
+      polls: () =>
+        served.sql`select id, question from plenum.poll where meeting_id = ${meeting.id} order by id`,
     }
   }
 
@@ -85,13 +84,76 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     assert.equal((await desk.stored())[0].text, 'The fee is 150.\nIt is due in May.')
   })
 
+  test('an edited text does not keep an amendment that was annulled meanwhile', async (t) => {
+    const desk = await twoChairs(
+      t,
+      [fee],
+      amend('100', '150'),
+      amend('March', 'May'),
+      ...carry(2),
+      ...carry(3),
+    )
+    const field = desk.chair.getByLabel('The text as amended')
+    await field.fill('The fee is 150.\nIt is payable in May.')
+    await desk.colleague({ type: 'annul', poll: (await desk.polls())[0].id, reason: 'A slip' })
+    await until(
+      'the field follows',
+      async () => (await field.inputValue()) === 'The fee is 100.\nIt is due in May.',
+    )
+    await assertInSight(desk.chair.getByText(/payable/).first())
+  })
+
+  test('saving a motion in its form confirms no text past an amendment', async (t) => {
+    const desk = await twoChairs(t, [fee], amend('100', '150'))
+    await pressRare(desk.chair, 'Edit the item')
+    await desk.chair.locator('.prepare-body textarea').first().fill(original.replace('due', 'payable'))
+    await desk.stall(() => scrollAndPress(button(desk.chair, 'Save the item')), ...carry(2))
+    await desk.refused(/has just changed “Fee”/)
+    await desk.chair.getByText('please confirm the new text of the motion first').waitFor()
+    assert.equal((await desk.stored())[0].text, original)
+  })
+
+  test('a ballot shows no outdated words while the rest of its page is on the way', async (t) => {
+    const confirming = { type: 'item', item: 1, text: original.replace('100', '150') }
+    const desk = await twoChairs(
+      t,
+      [fee],
+      amend('100', '150'),
+      amend('March', 'May'),
+      ...carry(2),
+      confirming,
+      goTo(3),
+    )
+    await desk.colleague({
+      type: 'newpoll',
+      kind: 'motion',
+      purpose: 'amendment',
+      item: 3,
+      question: 'Later?',
+      minutes: 5,
+    })
+    const arrival = Promise.withResolvers<void>()
+    const phone = await visit(t, served.browser, served.plenum, desk.meeting, 7, {
+      viewport: smallPhone,
+      beforehand: (page) => page.route(/passages-/, (route) => arrival.promise.then(() => route.continue())),
+    })
+    const ballot = phone.locator('.vote')
+    await ballot.getByRole('heading', { name: 'Later?' }).waitFor()
+    assert.doesNotMatch(await ballot.innerText(), /100/)
+    arrival.resolve()
+    await ballot.getByText(/May/).first().waitFor()
+  })
+
   test('no open vote starts on an item that has just been made secret', async (t) => {
     const desk = await twoChairs(t, [fee])
     await goOn(desk.chair, 'Put to the vote')
     const secret = { type: 'item', item: 1, draft: { question: '', mode: 'secret' } }
     await desk.stall(() => goOn(desk.chair, 'Start the vote'), secret)
     await desk.refused(/has just changed “Fee”/)
-    assert.deepEqual(await desk.questions(), [])
+    assert.deepEqual(
+      (await desk.polls()).map(({ question }) => question),
+      [],
+    )
   })
 
   test('the one press stops at an office that has a new nominee, and says so', async (t) => {
@@ -106,7 +168,10 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     await desk.stall(() => press(electAll), { type: 'nominate', item: 3, user: desk.meeting.user(2) })
     await desk.refused(/has just changed “Treasurer”/)
     await lookAt(desk.chair, 'stalled-press')
-    assert.deepEqual(await desk.questions(), ['Chair'])
+    assert.deepEqual(
+      (await desk.polls()).map(({ question }) => question),
+      ['Chair'],
+    )
   })
 
   test('an amendment stays under way if letting it fall is refused', async (t) => {

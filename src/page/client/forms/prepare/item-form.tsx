@@ -38,6 +38,7 @@ import { maxWords } from '../../../../meeting/voting/words.ts'
 import { officesUnder } from '../../../../meeting/parts/agenda/offices.ts'
 import { isHeadingOfOffices } from './offices.ts'
 import { OfficesForm } from './offices-form.tsx'
+import { itemStampOf } from '../../../../meeting/parts/agenda/item-stamp.ts'
 import { deskRefusalText } from '../terms/refusals.ts'
 import { editedAgainstKept, withKeptTerms } from '../terms/next-terms.ts'
 
@@ -209,7 +210,13 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     if (!merged) return
     send(
       ...(kind === 'motion' ? keepingRelations(state, known) : []),
-      { type: 'item', item: id, ...merged, ...(changed.draft && editedAgainstKept(state, known, terms)) },
+      {
+        type: 'item',
+        item: id,
+        ...merged,
+        ...(merged.text !== undefined && { itemStamp: itemStampOf(known) }),
+        ...(changed.draft && editedAgainstKept(state, known, terms)),
+      },
       ...(isElection ? candidacies.map((one) => commandOf(id, one)) : []),
     )
   }

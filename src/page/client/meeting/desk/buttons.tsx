@@ -3,7 +3,6 @@ import { useEffect, useState } from 'preact/hooks'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { isDrawn, shuffled } from '../../live/assembly/candidates.ts'
 import { itemStampOf } from '../../../../meeting/parts/agenda/item-stamp.ts'
-import { stampedTerms } from '../../../../meeting/voting/draft-terms.ts'
 import { randomId } from '../../kit/id.ts'
 import { itemWith } from './order.ts'
 import { useTools } from '../../live/hooks.ts'
@@ -47,7 +46,7 @@ function withGone(command: Command, gone: readonly number[] | null): Command {
 function withItemStamp(command: Command, { agenda }: State): Command {
   if (command.type !== 'newpoll' && !(command.type === 'item' && command.text !== undefined)) return command
   const item = itemWith(agenda, command.item)
-  return item ? { ...command, itemStamp: itemStampOf(item, stampedTerms(item.draft ?? null)) } : command
+  return item ? { ...command, itemStamp: itemStampOf(item) } : command
 }
 
 type ButtonProps = {

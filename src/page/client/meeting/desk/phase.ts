@@ -60,6 +60,8 @@ export type Local = {
   dividing?: Dividing | null
   /** The text as amended, if the chair has edited it. */
   wording?: string | undefined
+  /** The carried amendments that this wording was made from. */
+  wordedFrom?: string | undefined
   /** What the chair has made of an amendment's changed paragraphs, and the motion's `text` with that. */
   rewording?: { present: string; fields: readonly string[]; text: string } | undefined
   /** The seats for which nominations are open again. */
@@ -101,10 +103,15 @@ export function preparedFor({ agenda }: State, { review }: Local): string | unde
   return item && JSON.stringify(handedDown.map((field) => item.draft?.[field]))
 }
 
+export const unconfirmedNow = ({ agenda }: State): string | undefined => itemNow(agenda)?.unconfirmed?.join()
+
 /** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
   if (local.at !== at) return { at, unstarted: local.unstarted, unticked: local.unticked }
+  const carried = unconfirmedNow(state)
+  if (local.wording && local.wordedFrom && carried && carried !== local.wordedFrom)
+    return { ...local, wording: undefined }
   return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
 }
 

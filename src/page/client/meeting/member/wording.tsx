@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { plainWording } from '../../ballot/plain-wording.tsx'
+import { isOutdated, plainWording } from '../../ballot/plain-wording.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type * as passages from '../parts/passages.ts'
 import { usePart } from '../use-part.ts'
@@ -9,7 +9,11 @@ type WordsProps = { agenda: readonly Item[]; item: Item }
 /** An item's text, with what an amendment changes in it. */
 export function ItemWords({ agenda, item }: WordsProps): JSX.Element {
   const part = usePassages(agenda)
-  return <>{part ? part.wordingOf(part.wordsNow(agenda, item)) : plainWording(item)}</>
+  return (
+    <>
+      {part ? part.wordingOf(part.wordsNow(agenda, item)) : !isOutdated(agenda, item) && plainWording(item)}
+    </>
+  )
 }
 
 /** What compares texts, once the agenda has something to compare. */

@@ -49,7 +49,7 @@ const Mailing = v.object({
   whom: v.union([v.picklist(mailings), v.object({ member: Id, isMinutes: v.optional(v.boolean(), false) })]),
   insists: v.optional(v.boolean(), true),
 })
-const WordingFields = v.object({
+export const WordingFields = v.object({
   opening: passage(wordingLimits.opening),
   closing: passage(wordingLimits.closing),
   signature: passage(wordingLimits.signature),

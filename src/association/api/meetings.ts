@@ -22,7 +22,9 @@ import { isMemberOn, lockRoll } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { planTable, TableFields } from '../table-meeting.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
-import { Contested } from '../../hub/base-stamps.ts'
+import { applySave, Contested } from '../../hub/base-stamps.ts'
+import { lockWording, storeWording } from '../../secretariat/wording.ts'
+import { WordingFields } from './invitations.ts'
 import { minutesPage } from './minutes-page.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
@@ -47,6 +49,8 @@ const NewFields = v.object({
 const SomePeople = v.optional(v.strictObject({ chairs: PeopleChange, members: PeopleChange }))
 const PlanChanges = v.object({
   ...changesTo(PlanFields),
+  /** The invitation's own text often names the day and the place. */
+  ...changesTo(v.pick(WordingFields, ['opening', 'closing'])),
   add: SomePeople,
   remove: SomePeople,
   /** A vote's form saves at both doors, and names all that it has seen of each. */
@@ -137,12 +141,12 @@ export const meetingRoutes = [
   route({
     method: 'PUT',
     path: '/meetings/:meeting',
-    summary: 'Changes its title, time, place, chairs or members.',
+    summary: "Changes its title, time, place, chairs or members, and with them the invitation's own words.",
     allows: everyRole,
     log: 'meetingChanged',
     body: PlanChanges,
     guardsAdvance: true,
-    handle: ({ transaction, caller, params, body }) =>
+    handle: ({ transaction, caller, params, body: { opening, closing, ...body } }) =>
       transaction(async (tx) => {
         await lockRoll(tx)
         const change = (await lockMeeting(tx, params.meeting)) > open ? handOver : changeMeeting
@@ -154,6 +158,14 @@ export const meetingRoutes = [
         const plan = mergeSave(PlanFields, { ...stored, ...people }, body)
         await admitPlan(tx, caller, params.meeting, plan)
         await change(tx, params.meeting, plan, caller.name)
+        if (opening === undefined && closing === undefined) return
+        const wording = await lockWording(tx, params.meeting)
+        const save = {
+          opening: opening ?? wording.opening,
+          closing: closing ?? wording.closing,
+          base: body.base,
+        }
+        await storeWording(tx, params.meeting, applySave(wording, save))
       }),
   }),
   route({

@@ -18,7 +18,7 @@ import { useCopiedApprovals } from './copied-approvals.tsx'
 import { redatedTitle } from './dated-title.ts'
 import { useCopiedMotions } from './copied-motions.tsx'
 import { chairsOfCopy } from './present-chair.ts'
-import { useMovedWording } from './moved-wording.tsx'
+import { describeWords, useMovedWording } from './moved-wording.tsx'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -103,8 +103,8 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     }
     const { copyOf: _, ...values } = withoutGroupMembers(plan)
     await saveChanges({
-      seen: withoutGroupMembers(seen),
-      values,
+      seen: { ...withoutGroupMembers(seen), ...wording.seen },
+      values: { ...values, ...wording.values },
       together: ['group', 'members'],
       describe: (theirs) => ({
         title: [t('meeting.title'), theirs.title],
@@ -115,10 +115,10 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         chairs: [t('meeting.chairs'), namesWith(theirs.chairs, [...guests, ...people])],
         group: [t('meeting.who'), whoWords(theirs, people, groups)],
         members: [t('meeting.who'), whoWords(theirs, people, groups)],
+        ...describeWords(theirs),
       }),
       send: (changes) => call('PUT', `/meetings/${meeting.id}`, changes),
     })
-    await wording.save()
     draft.end()
     await onSaved(meeting.id)
   }

@@ -9,7 +9,6 @@ import { t } from './texts.ts'
 import { saveChanges } from '../save-changes.ts'
 import { useDraft } from '../../kit/drafts/use-draft.ts'
 import { useOwnDrafts } from '../drafts.ts'
-import type { InvitationsPath } from '../routes.ts'
 
 export type Wording = ListProps['list']['wording']
 
@@ -57,21 +56,6 @@ export function Contents(props: ListProps): JSX.Element {
   )
 }
 
-export const saveWording = (
-  path: InvitationsPath,
-  { seen, values }: Record<'seen' | 'values', Wording>,
-): Promise<void> =>
-  saveChanges({
-    seen,
-    values,
-    describe: ({ opening, closing, signature }) => ({
-      opening: [t('wording.opening'), opening],
-      closing: [t('wording.closing'), closing],
-      signature: [t('wording.signature'), signature],
-    }),
-    send: (changes) => call('PUT', `${path}/wording`, changes),
-  })
-
 type FieldProps = { part: keyof Wording; value: string; onChange: (text: string) => void }
 
 /** The server refuses what is too long. A field with a greatest length would cut a pasted text off without a word. */
@@ -96,7 +80,16 @@ export function WordingForm({
   const { values: wording } = draft
   const action = useAction(t)
   const save = async (): Promise<void> => {
-    await saveWording(path, draft)
+    await saveChanges({
+      seen: draft.seen,
+      values: wording,
+      describe: ({ opening, closing, signature }) => ({
+        opening: [t('wording.opening'), opening],
+        closing: [t('wording.closing'), closing],
+        signature: [t('wording.signature'), signature],
+      }),
+      send: (changes) => call('PUT', `${path}/wording`, changes),
+    })
     draft.end()
     await onChange()
     onDone(true)

@@ -52,6 +52,27 @@ test('a vote in advance that cannot count makes no quorum once its member is fou
   await finish()
 })
 
+for (const repeat of ['yyyyn', null])
+  test(`an annulment sheds no box of the marks: ${repeat ? 'with' : 'without'} a repeat`, async () => {
+    const { meeting, cast, open, finish } = await call({ online })
+    await meeting.give(checkIn('Hal'))
+    await open()
+    const majority = { base: 'present', need: [3, 4], atLeast: true, tie: 'fails' }
+    const terms = { purpose: 'motion', question: 'Buy?', text: 'Floodlights are bought.', majority }
+    let first = 0
+    await meeting.put('Lights', terms, async (poll) => {
+      first = poll
+      await cast(poll, 'yyyyn', 'Buy?')
+      await meeting.give({ type: 'endpoll', poll, gone: [ids.Hal] })
+    })
+    await meeting.give({ type: 'annul', poll: first, reason: 'A slip' })
+    if (repeat)
+      await meeting.put('Lights', { ...terms, question: 'Again?' }, (poll) => cast(poll, repeat, 'Again?'))
+    const { short, boxes } = await finish()
+    assert.match(short, /counted as absent after the vote had begun\. \w+ found that Hal had gone/)
+    if (repeat) assert.match(boxes.join(), /In another vote on this matter, .* Hal had gone/)
+  })
+
 /** Gus is declared the meeting's secretary and accepts. Then a count is demanded, of which Hal gives no sign. */
 async function demandCount(settle: (poll: number, held) => Promise<void>) {
   const items = [{ title: 'Secretary', kind: 'election' }]
@@ -89,7 +110,7 @@ for (const marks of [
   [yes, yes, yes, yes, yes],
 ])
   test(`a demanded count of an office that loses its quorum leaves the declaration: ${marks.join('')}`, async () => {
-    const { outcome, short, vote } = await demandCount(async (poll, { meeting, vote }) => {
+    const { outcome, short, vote, boxes } = await demandCount(async (poll, { meeting, vote }) => {
       await vote(poll, marks)
       await meeting.give({ type: 'endpoll', poll, gone: [ids.Hal] })
     })
@@ -102,6 +123,9 @@ for (const marks of [
       listed.map(({ verdict }) => verdict),
       ['elected', 'none'],
     )
+    assert.match(boxes[0], /^In another vote on this matter, .* Hal had gone/)
+    assert.match(boxes[1], /^The outcome or the quorum is different/)
+    assert.match(short, /Elected: Gus.*In another vote on this matter.*The earlier vote stands/)
   })
 
 test('cancelling it does not keep the declaration', async () => {

@@ -38,10 +38,10 @@ function stoppedText({ former, tally }: Act, { facts, t }: ActWording): string {
   return t('box.stoppedAt', { figures })
 }
 
-function leadOf(acts: Acts, { decision }: MinutesPoll, wording: ActWording): string {
+function leadOf(acts: Acts, { id, decision }: MinutesPoll, wording: ActWording): string {
   const { t, facts } = wording
   const [act] = acts
-  const { kind } = act
+  const { kind, former = id } = act
   if (losses.has(kind)) return t('box.taken', numbered(acts, wording))
   if (kind === 'stopped') return stoppedText(act, wording)
   if (kind === 'noneInvited') return t(facts.long ? 'always.uninvitedVote' : 'always.uninvitedMeeting')
@@ -49,7 +49,7 @@ function leadOf(acts: Acts, { decision }: MinutesPoll, wording: ActWording): str
   const incident = incidentOf(act, wording)
   if (incident?.type === 'changed' && incident.since === 'source') return t('always.source', { part })
   const key = [`box.${part}`, `always.${part}`].find((one) => t.has(one))
-  return key ? t(key, numbered(acts, wording)) : kind
+  return key ? t(key, { ...numbered(acts, wording), isHere: String(former === id) }) : kind
 }
 
 function incidentDetail(act: Act, wording: BoxWording): string[] {

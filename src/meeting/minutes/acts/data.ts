@@ -30,7 +30,7 @@ export type Act = {
   duringPoll?: number
   /** The place of the incident that tells of it. */
   incident?: number
-  /** The poll that was stopped, annulled or reversed. `tally` is set if all voters could see it when it was stopped. */
+  /** The poll that was stopped, annulled, reversed or counted without somebody. `tally` is set if all voters could see it when it was stopped. */
   former?: number
   tally?: number[]
   /** What had become of the vote that was copied. */

@@ -106,12 +106,7 @@ function actsOfWhole({ circumstances = {}, convened }: WeighedFacts): Act[] {
   ]
 }
 
-const ofAttendance: ReadonlySet<ActKind> = new Set([
-  'markedGone',
-  'takenOut',
-  'foundPresent',
-  'presenceUnconfirmed',
-])
+const ofAttendance: ReadonlySet<ActKind> = new Set(['markedGone', 'foundPresent', 'presenceUnconfirmed'])
 
 /** `settings` are in the order of the incidents. The acts on one member's right come in the order of time. */
 export function listActs(

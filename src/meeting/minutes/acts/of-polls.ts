@@ -31,12 +31,20 @@ const resultOf = ({ answers, decision }: MinutesPoll): string | undefined =>
   decision?.outcome ? resultKey({ ...decision, answers }, decision.outcome) : undefined
 
 /** A void vote is told at the decision that stands in its place, or else by itself. */
-function voided({ polls, items }: Meeting, poll: MinutesPoll, act: FoundAct): FoundAct {
+function standInFor(
+  { polls, items }: Meeting,
+  poll: MinutesPoll,
+): { repeat: MinutesPoll | undefined; place: MinutesPoll } {
   const decided = polls.filter(isDecided)
   const alike = decided.filter((other) => other.decision?.repeats === poll.id || isOnSame(poll, other))
   const repeat = alike.find(({ id }) => id > poll.id) ?? alike.at(-1)
   const motion = amendedMotion(items.find(({ id }) => id === poll.item))
   const place = repeat ?? decided.findLast((other) => itemIdsOf(other).some((id) => id === motion)) ?? poll
+  return { repeat, place }
+}
+
+function voided(facts: Meeting, poll: MinutesPoll, act: FoundAct): FoundAct {
+  const { repeat, place } = standInFor(facts, poll)
   const agrees = repeat !== undefined && (act.leaning === anyResult || resultOf(repeat) === act.leaning)
   return { ...act, ...(agrees && { kind: 'repeatedAlike' }), former: poll.id, polls: [place.id] }
 }
@@ -60,6 +68,17 @@ function annulmentsOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundA
   if (facts.mendedEntries?.includes(id))
     return annulled.isMistyped ? [] : [{ ...act, kind: 'repeatedAlike', former: id, polls: [id] }]
   return [voided(facts, poll, { ...act, leaning: resultOf(poll) ?? '' })]
+}
+
+/** Marks that have changed a vote's outcome are also told at the decision that stands in its place. */
+function marksOf(facts: Meeting, poll: MinutesPoll, stored: readonly FoundAct[]): FoundAct[] {
+  return stored
+    .filter(({ kind, polls }) => kind === 'takenOut' && polls?.includes(poll.id))
+    .map((act) => {
+      const { id } = poll.annulled ? standInFor(facts, poll).place : poll
+      const stands = facts.standings?.votes.find((one) => one.poll === id)?.replacedBy ?? id
+      return { ...act, former: poll.id, polls: [...new Set([poll.id, stands])] }
+    })
 }
 
 /** A tie, a missed quorum, a seat that is left and a winner who declines all call for another vote. */
@@ -139,13 +158,14 @@ function divisionsOf({ items }: Meeting, poll: MinutesPoll): FoundAct[] {
     .map(({ id }) => ({ kind: 'divided', motion: id, polls: [poll.id] }))
 }
 
-/** `stored` are the stops, annulments and new entries, as they were recorded when they happened. */
+/** `stored` are the stops, annulments, marks and new entries, as they were recorded when they happened. */
 export const actsOfPolls = (facts: Meeting, stored: readonly FoundAct[]): FoundAct[] =>
   facts.polls
     .filter(({ decision }) => decision)
     .flatMap((poll) => [
       ...stopsOf(facts, poll, stored),
       ...annulmentsOf(facts, poll, stored),
+      ...marksOf(facts, poll, stored),
       ...reversalsOf(facts, poll),
       ...recountsOf(poll, stored),
       ...countsOf(facts, poll),

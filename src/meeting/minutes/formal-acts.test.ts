@@ -42,6 +42,22 @@ testRows(
   ],
 )
 
+testRows(
+  'the statement of due convening stands under no item that was dropped, or that is printed before a later one',
+  (later, state = 'done') =>
+    place(
+      { milestones: [...milestones, ...later, line('convened', null, 50)] },
+      { items: items.map((item) => ({ ...item, state })) },
+    ).convenedDuring?.item ?? null,
+  [
+    [[], 2],
+    [[], 'withdrawn', null],
+    [[], 'postponed', null],
+    [[line('itemBegun', '1', 45)], null],
+    [[line('itemBegun', '1', 45), line('itemBegun', '2', 46)], 2],
+  ],
+)
+
 const at = (minutes: number) => `2027-03-28T19:0${minutes}:00+00:00`
 const term = (name: string, from: number, to: number | null, more = {}) => ({
   name,

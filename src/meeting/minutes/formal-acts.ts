@@ -28,18 +28,20 @@ export type Course = Readonly<{
 /** Notes and a debate without a list of speakers leave no line, so a longer term is never taken for a slip. */
 const maxSlipMs = 5 * 60_000
 
+/** Items are printed in the order in which they were first begun, so an act after a return to an earlier one has no item. */
 function duringAt(
   { milestones, polls }: Course,
   items: readonly MinutesItem[],
   time: number,
 ): DuringItem | undefined {
-  let label: string | null = null
-  for (const { code, item, at } of milestones) {
-    if (at > time) break
-    if (code === 'itemBegun') label = item
-    else if (item === label) label = null
-  }
-  const item = items.find((one) => one.label === label && !one.isTask)
+  const earlier = milestones.filter(({ code, at }) => code !== 'convened' && at <= time)
+  const begun = earlier.filter(({ code }) => code === 'itemBegun').map(({ item }) => item)
+  const label = begun.at(-1)
+  const isUnderWay = earlier.findLast(({ item }) => item === label)?.code === 'itemBegun'
+  if (!isUnderWay || label !== [...new Set(begun)].at(-1)) return undefined
+  const item = items.find(
+    (one) => one.label === label && !one.isTask && one.state !== 'withdrawn' && one.state !== 'postponed',
+  )
   const afterPoll = polls.findLast(({ opened }) => opened <= time)?.id
   return item && { item: item.id, ...(afterPoll && { afterPoll }) }
 }

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { languages } from '../../../texts/languages.ts'
 import { actKinds } from '../../minutes/acts/kinds.ts'
 import { shortenedList } from '../../minutes/acts/list.ts'
+import { actsOfIncident } from '../../minutes/acts/of-incidents.ts'
 import { warningReader } from './reader.ts'
 
 const polls = [1, 2].map((id) => ({ id, decision: { number: id, outcome: {} } }))
@@ -57,4 +58,19 @@ test('a shortened list still has the number of all members', () => {
   assert.deepEqual(readerOf(shortenedList(acts, 2)).at(votes[0]).sentences, [
     'Bo, Cy, and three others had recently left the association.',
   ])
+})
+
+test('the box of a restore says once that the server was restored', () => {
+  const incidents = [
+    { type: 'restoredMeeting', from: 'noon', until: 'night' },
+    { type: 'urnLost', poll: 1, question: 'Shed' },
+  ]
+  const acts = incidents.flatMap((one, incident) =>
+    actsOfIncident(one, { items, polls }, {}).map((act) => ({ ...act, incident, boxedAt: [2] })),
+  )
+  const wording = { t: { language: 'en' }, times: { moment: String }, reader: 'member' }
+  const [{ lead, detail }] = warningReader({ acts, incidents, polls, items, rules: {} }, wording).at(
+    votes[1],
+  ).warnings
+  assert.equal(`${lead} ${detail}`.match(/server was restored/g).length, 1)
 })

@@ -160,7 +160,6 @@ const finders: { readonly [Type in IncidentType]?: Finder<Type> } = {
   restored: plain('restored'),
   restoredDraft: plain('restored'),
   restoredMeeting: plain('restored'),
-  urnLost: plain('restored'),
   restoredComing: plain('restored'),
   restoredResult: plain('restored'),
   countedAnyway: plain('held'),

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { GroupData, OrganiserData } from '../../../association/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, send, useAction, useLoaded } from './api.ts'
@@ -44,15 +44,23 @@ function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element
   )
 }
 
-type AddressProps = { organiser: OrganiserData; onSaved: (email: string) => Promise<void> }
+/** `onSaved` gets the organiser as the server has them, or null if somebody else had stored that address already. */
+type AddressProps = { organiser: OrganiserData; onSaved: (corrected: OrganiserData | null) => Promise<void> }
 
 function CorrectAddress({
   organiser: { id, name, email: stored, mailRefusal },
   onSaved,
 }: AddressProps): JSX.Element {
   const [email, setEmail] = useState(stored ?? '')
-  const save = (): Promise<void> =>
-    call('PUT', `/organisers/${id}/address`, { email }).then(() => onSaved(email))
+  // A save that has failed may have stored the address, and still owes the mail.
+  const tried = useRef<string>(null)
+  const save = async (): Promise<void> => {
+    const known = (await call('GET', '/organisers')).find((one) => one.id === id)
+    if (!known || (known.email === email && tried.current !== email)) return await onSaved(null)
+    tried.current = email
+    await call('PUT', `/organisers/${id}/address`, { email })
+    await onSaved({ ...known, email })
+  }
   return (
     <Asking label={t('organisers.correct')} title={name} yes={t('save')} isHarmless onYes={save}>
       <p lang="en">{mailRefusal}</p>
@@ -141,9 +149,9 @@ export function Organisers({
                 <CorrectAddress
                   organiser={one}
                   // Whoever is signed in has a link that works.
-                  onSaved={(email) =>
-                    one.sessions === 0 && canMail(email)
-                      ? replace({ ...one, email })
+                  onSaved={(corrected) =>
+                    corrected?.sessions === 0 && canMail(corrected.email)
+                      ? replace(corrected)
                       : onChange().then(reload)
                   }
                 />

@@ -221,7 +221,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await press(button(chair, 'More'))
       await see('21-more')
       await press(button(chair, 'Finish the meeting …'))
-      await assertInSight(stage.getByText('One item was not dealt with: 5 Budget'))
+      await assertInSight(stage.getByText('One item is not settled: 5 Budget'))
       await see('22-end')
       await goOn(chair, 'Finish the meeting')
       const minutes = chair.getByRole('link', { name: 'Open the minutes' })

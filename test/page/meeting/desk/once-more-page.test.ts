@@ -186,6 +186,6 @@ suite('voting once more, and an item that may be only a heading', { skip: noChro
     assert.equal(await button(chair, 'Agree without a vote').count(), 0)
     await press(goOnWithout)
     await mainButton(chair, 'Finish the meeting').waitFor()
-    assert.equal(await chair.locator('.desk-stage').getByText('not dealt with').count(), 0)
+    assert.equal(await chair.locator('.desk-stage').getByText('not settled').count(), 0)
   })
 })

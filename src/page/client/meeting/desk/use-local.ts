@@ -41,7 +41,8 @@ export function useLocal(state: State, first: Local): KeptLocal {
     lastAt.current = local.at
   }, [local.at, state.nextTerms])
   function change(changes: Partial<Local>): void {
-    const next = { ...local, ...changes, isRescued: false }
+    // A review leaves the last step, which would hide it.
+    const next = { ...local, ...(changes.review && { isEnding: false }), ...changes, isRescued: false }
     rescue(overtaken)
     if (local.review && changes.review)
       next.unstarted = unstartedAfter({ ...state, unstarted: local.unstarted }, local.review, changes.review)

@@ -5,7 +5,7 @@ import { Points } from './result-points.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
 import { isUncounted } from '../../../meeting/voting/declaration.ts'
 import { Thresholds } from './shares.tsx'
-import { quorumNoteOf, reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+import { quorumNoteOf, reasonsOf, turnoutOf, untrueReasons, verdictOf } from './verdict.ts'
 import { reasonTexts } from './texts.ts'
 import type { VoteHead } from '../../../meeting/long/data.ts'
 import type { Item } from '../live/assembly/items.ts'
@@ -41,7 +41,7 @@ export function Decided({ result, agenda, isFinal, children }: DecidedProps): JS
   const { word, isWon } = verdictOf(result, agenda)
   const text = agenda ? decidedWords(result, agenda) : ''
   const counted = outcome?.election
-  const reasons = reasonsOf(result, isFinal).join(' ')
+  const reasons = reasonsOf(result, isFinal, untrueReasons(result, agenda)).join(' ')
   return (
     <div class="decided">
       {/* The winners of a long vote are in the rows of `Seats`. */}

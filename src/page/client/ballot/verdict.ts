@@ -1,4 +1,4 @@
-import { finalCensus, lacksTurnout, verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
+import { lacksTurnout, verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
 import type { Outcome } from '../live/assembly/protocol.ts'
 import type { Result } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
@@ -12,6 +12,7 @@ import { type Reason, reasonText } from '../../../meeting/voting/reason-words.ts
 import { type MotionOutcome, outcomeWord } from '../../../meeting/documents/decision/outcome-word.ts'
 import type { Item } from '../live/assembly/items.ts'
 import { putAs } from './words.ts'
+import { isOutranked } from './outranked.ts'
 import { noQuorumTexts } from '../../../meeting/documents/minutes/no-quorum.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
@@ -48,17 +49,6 @@ export function motionVerdict(
     word: outcomeWord({ verdict, on: putIn(vote, agenda), how }, outcomeTexts),
     isWon: carried === true,
   }
-}
-
-/** A vote without a quorum leaves an earlier one standing, which the item's outcome then goes by. */
-function isOutranked(result: Result, agenda: readonly Item[]): boolean {
-  const { census, purpose, item, items, outcome, repeats } = result
-  if (finalCensus(census, outcome)?.quorate !== false || purpose === 'side') return false
-  const id = items ? items[outcome?.winner ?? 0] : item
-  const { verdict, isDeclared, lacksQuorum } = agenda.find((one) => one.id === id)?.outcome ?? {}
-  if (!purpose) return Boolean(repeats && isDeclared && !lacksQuorum)
-  if (outcome?.carried === null) return false
-  return verdict === 'voted' || verdict === (outcome?.carried ? 'rejected' : 'carried')
 }
 
 /** What came of a vote, in a word or a few. A vote without a meeting has no `agenda`. */
@@ -112,8 +102,16 @@ export function quorumNoteOf(result: Result, agenda: readonly Item[] = []): stri
   return isOutranked(result, agenda) ? `${note} ${t('result.yields')}` : note
 }
 
-/** The sentences that explain a verdict, but for its thresholds and what is `shown` otherwise. `isFinal`: nobody can decide a tie any more. */
-export function reasonsOf(result: Result, isFinal = false, shown: readonly Reason['type'][] = []): string[] {
+/** A count that leaves an earlier election standing empties no seat. */
+export const untrueReasons = (result: Result, agenda: readonly Item[] = []): Reason['type'][] =>
+  isOutranked(result, agenda) ? ['empty'] : []
+
+/** The sentences that explain a verdict, but for its thresholds and those `leftOut`. `isFinal`: nobody can decide a tie any more. */
+export function reasonsOf(
+  result: Result,
+  isFinal = false,
+  leftOut: readonly Reason['type'][] = [],
+): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
   if (result.annulled)
@@ -122,7 +120,7 @@ export function reasonsOf(result: Result, isFinal = false, shown: readonly Reaso
   return [
     ...(outcome.assent ? [t('result.assent')] : []),
     ...reasonsFor({ ...result, awaited }, outcome)
-      .filter(({ type }) => type !== 'threshold' && !shown.includes(type))
+      .filter(({ type }) => type !== 'threshold' && !leftOut.includes(type))
       .map((one) =>
         one.type === 'declared' && isAgreement(outcome.declared, result.answers)
           ? t('result.agreed')
@@ -166,7 +164,7 @@ function spokenOutcome(result: Result, outcome: Outcome, agenda: readonly Item[]
     `${verdictOf(result, agenda).word}.`,
     ...sums,
     ...(outcome.thresholds ?? []).map(thresholdSentence),
-    ...reasonsOf(result),
+    ...reasonsOf(result, false, untrueReasons(result, agenda)),
     turnoutOf(outcome, result),
   ].join(' ')
 }

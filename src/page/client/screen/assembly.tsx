@@ -18,7 +18,7 @@ import { Recommendation } from '../ballot/background.tsx'
 import { wordingOf } from '../ballot/wording.tsx'
 import { answersOf } from '../ballot/terms.ts'
 import { termsLine } from '../ballot/terms-line.ts'
-import { namesIn, reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
+import { namesIn, reasonsOf, turnoutOf, untrueReasons, verdictOf } from '../ballot/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { awaitsOnlyHall } from './hall-only.ts'
 import { t } from './texts.ts'
@@ -170,7 +170,11 @@ export function Decided({ result, agenda, isDemanded }: DecidedProps): JSX.Eleme
       <p class="ending" dir="auto">
         {[
           ...(outcome ? [turnoutOf(outcome, result)] : []),
-          ...reasonsOf(result, false, runOff === '' ? [] : ['short', 'runOff', 'empty']),
+          ...reasonsOf(
+            result,
+            false,
+            runOff === '' ? untrueReasons(result, agenda) : ['short', 'runOff', 'empty'],
+          ),
           ...(isDemanded ? [reasonTexts('demanded')] : []),
         ].join(' ')}
       </p>

@@ -47,6 +47,8 @@ suite('the demanded count of an office', { skip }, async () => {
     await button(chair, 'Save the item').waitFor()
     assert.equal(await radio(chair, 'Secret ballot').count(), 0)
     await lookAt(chair, 'heading-form')
+    const { width } = await chair.getByRole('textbox', { name: 'Text', exact: true }).boundingBox()
+    assert.ok(width > 400, 'no empty column is kept for them')
     await scrollAndPress(button(chair, 'Save the item'))
     await press(button(chair, 'Elect unopposed: the 2 ticked offices'))
     const { data: open } = await member.next('declarations', ({ data }) => data.length === 2)
@@ -110,11 +112,14 @@ suite('the demanded count of an office', { skip }, async () => {
     for (const [name, page] of Object.entries({ phone, screen })) {
       await page.getByText('The earlier vote stands.').first().waitFor({ timeout: 20_000 })
       await picture(page, `earlier-stands-${name}`)
+      assert.equal(await page.getByText('One seat is empty').count(), 0, name)
     }
     await assertInSight(phone.locator('.no-quorum'))
     await assertInSight(screen.locator('.no-quorum'))
     await lookAt(phone, 'earlier-stands-member')
     await chair.reload()
+    await mainButton(chair, 'Hold a count').waitFor()
     await lookAt(chair, 'earlier-stands-desk')
+    assert.equal(await chair.getByText('Nominate for the empty seat').count(), 0)
   })
 })

@@ -2,6 +2,7 @@ import { leadersIn, repeatOf, runOffOf, termsPut } from '../../../../meeting/vot
 import type { QuestionResult } from '../../live/assembly/protocol.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import { isChair, type State } from '../../live/state.ts'
+import { isOutranked } from '../../ballot/outranked.ts'
 import { itemWith } from './order.ts'
 import { untilEnded, usualQuestion, withKind, withoutMode } from '../../forms/terms/terms.ts'
 import { t } from '../../forms/terms/texts.ts'
@@ -103,7 +104,7 @@ export function aftermathOf(state: State, result: Result): Aftermath {
     repeat: result.declared && election ? withoutMode(repeat) : repeat,
     // An acceptance is recorded on an item.
     elected: item ? elected : [],
-    emptySeats: outcome && seats ? seats - seated : 0,
+    emptySeats: outcome && seats && !isOutranked(result, state.agenda) ? seats - seated : 0,
     hasDecided:
       names.length > 0 || ['carried', 'assented', 'rejected', 'chosen'].includes(verdict?.type ?? ''),
   }

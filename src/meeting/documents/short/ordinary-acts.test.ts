@@ -190,7 +190,7 @@ test('a long motion without a topic is not headed by its beginning', () => {
 test('a text is “as amended” only after an amendment', () => {
   const motion = { ...facts.items[1], kind: 'motion', moved: 'On 12 June.', text: 'On 19 June.' }
   const amendment = { ...motion, id: 9, parent: 2, kind: 'amendment', original: motion.moved, moved: null }
-  const printWith = (...polls) => print({ items: [motion, amendment], polls }, [], false)
+  const printWith = (...polls) => print({ edition: 7, items: [motion, amendment], polls }, [], false)
   assert.match(printWith(), /As reworded: On 19 June/)
   assert.match(printWith({ ...poll, item: 9, question: amendment.title }), /As amended: On 19 June/)
 })

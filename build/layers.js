@@ -164,7 +164,7 @@ export const boundaries = [
       'meeting/parts/{agenda,details,floor,hall,office,sittings,timed-notes,visitors}/data.ts',
       'meeting/parts/agenda/still-open.ts',
       'meeting/parts/agenda/invitation/*',
-      'meeting/parts/agenda/{joint-words,tree}.ts',
+      'meeting/parts/agenda/{item-stamp,joint-words,offices,on-ballot,tree}.ts',
       'meeting/parts/agenda/standing/{adopting,amended,change,comparison,data,edits,numbers,paragraphs,passages}.ts',
       'meeting/parts/agenda/standing/{names,placing,relations,remembered,same-paragraph,since}.ts',
       'meeting/parts/agenda/standing/{titles,unpacked,wording,work-in}.ts',

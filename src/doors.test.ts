@@ -197,6 +197,7 @@ const released = [
   '117225a89f40eef2',
   'cf228bd68adf25b9',
   'c960e42586637016',
+  '8e49939a19adf902',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

@@ -29,7 +29,7 @@ import {
   rereadGuessedClauses,
   sentKeepTerms,
 } from './parts/agenda/standing/schema.ts'
-import { declaredMigration } from './parts/declared/schema.ts'
+import { declaredMigration, withoutCancelledDemands } from './parts/declared/schema.ts'
 import {
   approvedInFull,
   decisionTable,
@@ -419,6 +419,7 @@ const migrations: Migrations = {
   alter table plenum.poll add finding jsonb, add left_out jsonb;
   alter table plenum.assembly add former_board integer[]`,
   188: 'alter table plenum.item add numbers text, add original_numbers text, add is_declined boolean, add present_wording text',
+  189: withoutCancelledDemands,
 }
 
 const site: ForeignTables = {

@@ -4,6 +4,7 @@ import { type Association, openAssociation } from '../support/association.ts'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
+import { cancelCount } from './cancelled-count.ts'
 import { carryClauses, finishSubItems } from './clauses.ts'
 import { addChecksum, dumpPath, listDumps, writeDump } from './dump-files.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
@@ -21,6 +22,7 @@ import { openReceiver, readExtracts, readStatements, readVoters } from './statem
 // extracts-N has the extracts of settled-N in each language.
 // ranked-N has a published election by the single transferable vote.
 // clauses-N has an open meeting between a motion's clauses and the vote on its whole.
+// cancelled-179 has an open meeting in which an office's demanded count was cancelled.
 // purposeless-163 has open meetings whose votes have no purpose, and what 0.9.0 went on to decide in them.
 
 async function schemaOf({ sql }: Database): Promise<number> {
@@ -131,6 +133,17 @@ async function savePurposeless(): Promise<void> {
   saveLeft(path, { signingKey: await readFile(signing[1], 'utf8'), link: club.link, open, decided })
 }
 
+/** No later release lets such a declaration stand. */
+async function saveCancelledCount(): Promise<void> {
+  const signing = await signingFlags()
+  const club = await openAssociation({ after }, [...voteFlags, ...signing])
+  const path = (await schemaOf(club.db)) === 179 && (await newPath(club.db, 'cancelled'))
+  if (!path) return
+  const left = await cancelCount(club)
+  await club.plenum.stop()
+  await saveDump(club.db, path, { signingKey: await readFile(signing[1], 'utf8'), ...left })
+}
+
 async function saveStatements(club: Association, path: string, left): Promise<void> {
   const statements = await readStatements(club, left, receiver.calls)
   const voters = await readVoters(club)
@@ -191,6 +204,7 @@ try {
   await saveClauses()
   await saveFallenClauses()
   await savePurposeless()
+  await saveCancelledCount()
   const schema = await saveSettled()
   await saveRanked()
   await saveExtracts(schema)

@@ -32,7 +32,7 @@ export const schemaOf090 = 163
 export const schemaOf0100 = 179
 
 /** That release brought offices under one item, and a vote's final attendance. */
-export const schemaOf0110 = 188
+export const schemaOf0110 = 189
 
 const lastSchema = schemaOf0110
 

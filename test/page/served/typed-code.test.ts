@@ -130,6 +130,13 @@ suite('a code that is typed on a shared laptop', { skip: noChromium }, async () 
     await dis.locator('.member').waitFor()
     await dis.reload()
     await dis.locator('.member').waitFor()
+    await press(dis.getByRole('tab', { name: 'People' }))
+    const opening = dis.context().waitForEvent('page')
+    await press(dis.getByRole('link', { name: /transcript/i }))
+    const transcript = await opening
+    await press(transcript.getByRole('link', { name: 'To the meeting' }))
+    await transcript.locator('.member').waitFor()
+    await transcript.close()
     const [address, next] = [dis.url(), await newTab(dis)]
     await dis.close()
     await next.goto(address, { waitUntil: 'commit' })

@@ -3,7 +3,7 @@ import { type SystemLine, systemLine } from '../../model/lines.ts'
 import type { InAssembly } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import type { Candidate } from './data.ts'
-import { itemOf, noItem, underVote } from './items.ts'
+import { itemData, itemOf, noItem, underVote } from './items.ts'
 import { electedBy, standingElections } from './outcome.ts'
 import type { Acceptance, Agenda, Item } from './types.ts'
 import { namesOn } from '../../voting/marks.ts'
@@ -24,12 +24,15 @@ function nextInLine(result: InAssembly['result'], candidates: readonly Candidate
   return seatHolders([], passed)
 }
 
-/** Whether somebody has declined, and a later count has elected others. */
-function hasLostSeat({ candidates, counts }: Item, name: string): boolean {
-  const lastElected = standingElections(counts)
-    .map(electedBy)
-    .findLast((names) => names.length > 0)
-  return candidates.some((one) => one.name === name && one.accepts === false) && !lastElected?.includes(name)
+/** Whether somebody has declined, and others hold all the seats. Their own count may have had more than were prepared. */
+function hasLostSeat(item: Item, name: string): boolean {
+  const { seats = 1, outcome, candidates } = itemData(item)
+  const elected =
+    standingElections(item.counts)
+      .map(electedBy)
+      .findLast((names) => names.includes(name)) ?? []
+  const isFull = (outcome?.names.length ?? 0) >= Math.max(seats, elected.length)
+  return isFull && candidates.some((one) => one.name === name && one.accepts === false)
 }
 
 /** Records whether somebody who was elected accepts. An answer can be corrected, until the seat is filled again. */

@@ -15,3 +15,9 @@ export const declaredMigration = `
     demanded_at timestamptz not null default now()
   );
   create index count_demand_poll on plenum.count_demand (poll_id)`
+
+/** Cancelling the count of an office annuls its declaration while the demand is open. One that was cancelled earlier must not. */
+export const withoutCancelledDemands = `
+  update plenum.poll d set demands_closed_at = now()
+  where declared is not null and purpose is null and annulled is null and demands_closed_at is null
+    and id in (select repeats from plenum.poll where ended_at is not null and outcome is null)`

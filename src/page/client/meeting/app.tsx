@@ -227,7 +227,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             <span class={`pill${meeting.state === 'open' ? ' on' : ''}`}>{t(`states.${meeting.state}`)}</span>
           )}
           {meeting && meeting.state !== 'pending' && (
-            <a class="link" href={recordAddress} target="_blank" rel="noopener">
+            <a class="link" href={recordAddress} target="_blank" rel="opener">
               {t('record')}
             </a>
           )}

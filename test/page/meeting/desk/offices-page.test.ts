@@ -78,7 +78,7 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     assert.deepEqual(added.draft, draft)
   })
 
-  test('a member stands for a seat that was declined', async (t) => {
+  test('a member stands for a seat that was declined, until the decline is taken back', async (t) => {
     const seats = { title: 'Auditors', kind: 'election', people: { candidates: ['Gus', 'Hana'] } }
     const draft = { question: '', kind: 'election', election: { method: 'each', seats: 2 } }
     const { meeting, chair } = await atDesk(t, served, opened({ ...seats, draft }))
@@ -94,6 +94,11 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     await press(button(phone, /^Stand/))
     await assertInSight(phone.getByText('you are standing'))
     assert.equal(await phone.getByText('Hana').count(), 0)
+    await scrollAndPress(button(chair, 'Record that Hana accepts'))
+    await phone
+      .getByText(/Gus.*Hana/)
+      .first()
+      .waitFor()
   })
 
   test('a secret ballot on one name is reviewed before it is cast', async (t) => {

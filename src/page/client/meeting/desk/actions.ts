@@ -284,6 +284,7 @@ function atItem(state: State, item: Item): Actions {
       main: again ?? next,
       links: [
         ...(again ? [next] : []),
+        ...acceptingAfterAll(item),
         ...(isStillOpen && voted ? [vote] : []),
         ...undoingDivision(state, item),
         furtherQuestion(item),
@@ -379,6 +380,7 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
     main: hasNames ? { ...close, set } : { says: 'wait.candidate' },
     apart: agreeing(state, set.review, close.give)[0],
     links: [
+      ...acceptingAfterAll(item),
       ...(item.closed ? [{ says: 'do.reopenNominations', ...nominations(item, false) } as const] : []),
       { ...goOn(state, item), ...leavingElection(state), says: 'do.skipElection' },
       anotherQuestion(null),
@@ -527,6 +529,12 @@ function accepting(winners: readonly Winner[]): Action[] {
   }))
   return first ? [{ says: 'do.accept', values: { n: winners.length, name: first.name }, give }] : []
 }
+
+/** A decline can be taken back while its seat is empty. */
+const acceptingAfterAll = (item: Item): Action[] =>
+  hasDeclinedSeat(item)
+    ? item.candidates.flatMap(({ name, accepts }) => (accepts === false ? accepting([{ item, name }]) : []))
+    : []
 
 const acceptingAndOn = (accept: Action, next: Action): Action => ({
   says: 'do.acceptAndNext',

@@ -44,7 +44,7 @@ const usualPanels: readonly Panel[] = ['agenda', 'roles', 'roll', 'proxies']
 
 /** Leaving this page would end the user's attendance. */
 const tabLink = (address: string, title: string): JSX.Element => (
-  <a class="link" href={address} target="_blank" rel="noopener">
+  <a class="link" href={address} target="_blank" rel="opener">
     {title}
   </a>
 )

@@ -84,7 +84,7 @@ export function Notes({
           <span role="status">{ahead && t('notes.behind', { item: nameOf(ahead) })}</span>
           <span>
             {text !== '' && `${saving} · `}
-            <a href={minutesAddress} target="_blank" rel="noopener">
+            <a href={minutesAddress} target="_blank" rel="opener">
               {t('notes.draft')}
             </a>
           </span>

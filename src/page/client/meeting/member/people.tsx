@@ -34,7 +34,7 @@ export function People({ state, open, settings, instead }: PeopleProps): JSX.Ele
       <p class="step-links">
         {canGiveProxy(state) && <Link onPress={() => open({ type: 'proxy' })}>{t('proxy.title')}</Link>}
         {meeting?.state !== 'pending' && (
-          <a class="link" href={recordAddress} target="_blank" rel="noopener">
+          <a class="link" href={recordAddress} target="_blank" rel="opener">
             {s('transcript')}
           </a>
         )}

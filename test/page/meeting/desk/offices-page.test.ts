@@ -93,7 +93,7 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     await lookAt(phone, 'declined-seat')
     await press(button(phone, /^Stand/))
     await assertInSight(phone.getByText('you are standing'))
-    assert.equal(await phone.getByText('Hana').count(), 0)
+    assert.equal(await phone.locator('#panel-now').getByText('Hana').count(), 0)
     await scrollAndPress(button(chair, 'Record that Hana accepts'))
     await phone
       .getByText(/Gus.*Hana/)

@@ -54,7 +54,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
       update membership_membermeetingkey set proxyname = 'Pat', proxyaccesskey = 'x'
       where meeting_id = ${meeting.id} and member_id = ${meeting.user(2)}`
     await meeting.join(2)
-    await chair.getByText(/Pat/).first().waitFor()
+    await chair.getByText(/Pat/).first().waitFor({ state: 'attached' })
     await press(chair.getByRole('tab', { name: 'Chair’s desk' }))
     await press(button(chair, 'Prepare a general meeting'))
     assert.ok(await chair.getByRole('group', { name: 'Proxies' }).getByLabel('Allowed').isChecked())

@@ -142,7 +142,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       cwd: root,
     })
     assert.deepEqual(stdout.match(/(?<=^## \[)[^\]]+/gm), [version])
-    assert.match(stdout, /^### Upgrading\n\n1\. /m)
+    assert.match(stdout, /^### Upgrading\n\n#### Operators\n\n1\. /m)
     assert.ok(stdout.includes(`](${files}/docs/operator/upgrades.md#going-back)`))
     assert.doesNotMatch(stdout, /\]\((?!https?:)/)
   })

@@ -2,8 +2,8 @@ import { execFile, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { closeSync, openSync } from 'node:fs'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { closeSync, openSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdir, readFile } from 'node:fs/promises'
 import { get } from 'node:http'
 import { join, relative, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -126,14 +126,12 @@ async function start(): Promise<void> {
   let language = languageOf([(await readSettings(sql)).language])
   let pastMeeting: SampleMeeting | null = null
   const say: Say = (text) => inLanguage(language, text)
-  const writeHome = async (): Promise<void> =>
-    await writeFile(
-      home,
-      homeFile({ ...sample, pastMeeting, chat, examples, presence: await presence.pages() }, isOpen, say),
-      {
-        mode: 0o600,
-      },
-    )
+  /** The server reads the file for each request, so it is replaced in one step. */
+  async function writeHome(): Promise<void> {
+    const samples = { ...sample, pastMeeting, chat, examples, presence: await presence.pages() }
+    writeFileSync(`${home}.new`, homeFile(samples, isOpen, say), { mode: 0o600 })
+    renameSync(`${home}.new`, home)
+  }
   const { meeting, hasOwnMembers } = sample
   const { signal } = telling
   const holdPast = async (members: number[]): Promise<void> => {

@@ -306,7 +306,7 @@ suite('TLS', { concurrency: 3 }, () => {
     const flags = ['-origin', '*', '-dburl', db.url, ...pair.flags]
     const { code, stdout } = await runPlenum(['check', ...flags, '-adminlisten', '127.0.0.1:8198'])
     assert.equal(code, 0)
-    assert.match(stdout, /; the certificate is valid until 2\d{3}-\d\d-\d\dT[\d:.]+Z$/)
+    assert.match(stdout, /; the certificate is valid until 2\d{3}-\d\d-\d\dT[\d:.]+Z$/m)
     assert.match((await runPlenum(['check', ...flags])).stdout, /\nbut status and metrics are on -listen/)
   })
 

@@ -84,24 +84,27 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     assert.equal((await desk.stored())[0].text, 'The fee is 150.\nIt is due in May.')
   })
 
-  test('an edited text does not keep an amendment that was annulled meanwhile', async (t) => {
-    const desk = await twoChairs(
-      t,
-      [fee],
-      amend('100', '150'),
-      amend('March', 'May'),
-      ...carry(2),
-      ...carry(3),
-    )
-    const field = desk.chair.getByLabel('The text as amended')
-    await field.fill('The fee is 150.\nIt is payable in May.')
-    await desk.colleague({ type: 'annul', poll: (await desk.polls())[0].id, reason: 'A slip' })
-    await until(
-      'the field follows',
-      async () => (await field.inputValue()) === 'The fee is 100.\nIt is due in May.',
-    )
-    await assertInSight(desk.chair.getByText(/payable/).first())
-  })
+  const confirmingFirst = { type: 'item', item: 1, text: original.replace('100', '150') }
+  for (const [what, between] of Object.entries({ unconfirmed: [], confirmed: [confirmingFirst] }))
+    test(`an edited text does not keep an amendment that was annulled meanwhile: ${what}`, async (t) => {
+      const desk = await twoChairs(
+        t,
+        [fee],
+        amend('100', '150'),
+        amend('March', 'May'),
+        ...carry(2),
+        ...between,
+        ...carry(3),
+      )
+      const field = desk.chair.getByLabel('The text as amended')
+      await field.fill('The fee is 150.\nIt is payable in May.')
+      await desk.colleague({ type: 'annul', poll: (await desk.polls())[0].id, reason: 'A slip' })
+      await until(
+        'the field follows',
+        async () => (await field.inputValue()) === 'The fee is 100.\nIt is due in May.',
+      )
+      await assertInSight(desk.chair.getByText(/payable/).first())
+    })
 
   test('saving a motion in its form confirms no text past an amendment', async (t) => {
     const desk = await twoChairs(t, [fee], amend('100', '150'))

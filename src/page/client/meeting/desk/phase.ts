@@ -5,6 +5,7 @@ import { currentResult, isChair, type State, type UnstartedChoices } from '../..
 import { itemAfter, itemNow, itemWith } from './order.ts'
 import { type Dividing, isDivisionStored } from './division.ts'
 import { mayBreakTie } from './who.ts'
+import { stampOf } from '../../../../hub/base-stamps.ts'
 import { handedDown } from '../../../../meeting/voting/item-terms.ts'
 import {
   asWorded,
@@ -60,8 +61,8 @@ export type Local = {
   dividing?: Dividing | null
   /** The text as amended, if the chair has edited it. */
   wording?: string | undefined
-  /** The carried amendments that this wording was made from. */
-  wordedFrom?: string | undefined
+  /** What that wording was made from. */
+  wordedFrom?: number | undefined
   /** What the chair has made of an amendment's changed paragraphs, and the motion's `text` with that. */
   rewording?: { present: string; fields: readonly string[]; text: string } | undefined
   /** The seats for which nominations are open again. */
@@ -103,14 +104,18 @@ export function preparedFor({ agenda }: State, { review }: Local): string | unde
   return item && JSON.stringify(handedDown.map((field) => item.draft?.[field]))
 }
 
-export const unconfirmedNow = ({ agenda }: State): string | undefined => itemNow(agenda)?.unconfirmed?.join()
+/** The stamp of what a text as amended is made from; undefined if none is to be confirmed. */
+export function amendedFrom({ agenda }: State): number | undefined {
+  const item = itemNow(agenda)
+  return item?.amended ? stampOf([item.text, item.unconfirmed]) : undefined
+}
 
 /** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
   if (local.at !== at) return { at, unstarted: local.unstarted, unticked: local.unticked }
-  const carried = unconfirmedNow(state)
-  if (local.wording && local.wordedFrom && carried && carried !== local.wordedFrom)
+  const source = amendedFrom(state)
+  if (local.wording && local.wordedFrom && source && source !== local.wordedFrom)
     return { ...local, wording: undefined }
   return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
 }

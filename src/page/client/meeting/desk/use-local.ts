@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { State } from '../../live/state.ts'
-import { type Local, localNow, preparedFor, unconfirmedNow } from './phase.ts'
+import { amendedFrom, type Local, localNow, preparedFor } from './phase.ts'
 import { unstartedAfter, withoutStarted } from './chosen.ts'
 import { typedAtDesk } from './typed.ts'
 import { useUnrecorded } from './unrecorded.tsx'
@@ -46,7 +46,7 @@ export function useLocal(state: State, first: Local): KeptLocal {
     rescue(overtaken)
     if (local.review && changes.review)
       next.unstarted = unstartedAfter({ ...state, unstarted: local.unstarted }, local.review, changes.review)
-    keep({ ...next, prepared: preparedFor(state, next), wordedFrom: unconfirmedNow(state) })
+    keep({ ...next, prepared: preparedFor(state, next), wordedFrom: amendedFrom(state) })
   }
   return { local, change, unrecorded: notice }
 }

@@ -200,7 +200,7 @@ export function joinAgain(meeting: Meeting, attendee: Attendee, subscriber: numb
     subscriber,
     first: 0,
     ...(attendee.isPage && { entry: 'reconnected' }),
-    openedAt: attendee.openedAt,
+    ...(attendee.openedAt !== undefined && { openedAt: attendee.openedAt }),
     remote,
     gone: false,
     credential: {

@@ -51,4 +51,7 @@ const migrations: Migrations = {
 }
 
 /** The tables of the documents. */
-export const documentSchema: DoorSchema = { migrations }
+export const documentSchema: DoorSchema = {
+  migrations,
+  noteLoss: async (tx) => await (await import('./store/restored.ts')).renumberDocuments(tx),
+}

@@ -43,6 +43,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   fleeting?: Fleeting
   /** Called in every restore, to end what cannot go on without them. Returns a line for the operator about each. */
   mendRestored?(tx: TransactionSql): Promise<string[]>
+  /** Called in a restore that may have lost something, also on a server that has no organisers. */
+  noteLoss?(tx: ISql): Promise<void>
   /** The automatic backups of these times are deleted once a later one is safe. */
   secretPeriods?(sql: ISql): Promise<SecretPeriod[]>
   /** A text that changes when something is finished that deserves a backup. */

@@ -50,8 +50,10 @@ export async function settleRestore(
   for (const schema of schemas) ended.push(...((await schema.mendRestored?.(tx)) ?? []))
   // The backup cannot know which of these were deleted after it. The next listing of each place tells.
   await tx`delete from plenum.secret_backup`
+  if (known === 'current') return { keepsDomain: true, notes: ended }
+  for (const schema of schemas) await schema.noteLoss?.(tx)
   // Without organisers there are no votes in a backup, and nobody could end the time as a copy.
-  if (known === 'current' || !(await hasOrganisers(tx))) return { keepsDomain: true, notes: ended }
+  if (!(await hasOrganisers(tx))) return { keepsDomain: true, notes: ended }
   const since = await markCopy(tx, head.made, known === 'copy' ? null : await takeoverUrlOf(tx, head))
   const unfinished: Unfinished[] = []
   for (const schema of schemas) unfinished.push(...((await schema.unfinished?.(tx, since)) ?? []))

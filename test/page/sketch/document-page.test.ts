@@ -477,6 +477,26 @@ suite('the sketch page', { skip }, async () => {
       await says(writer, 'Nothing has been drawn yet')
     })
 
+    test('strokes that were not sent wait for a reload, unless their sketch is deleted', async (t) => {
+      for (const [methods, summary] of [
+        [['deleteDocument', 'createDocument'], '1 stroke by 1 person'],
+        [['deleteDocument'], 'Nothing has been drawn yet'],
+      ]) {
+        const sketch = newSketch()
+        const page = await visit(t, sketch)
+        await page.context().setOffline(true)
+        await page.getByText('Connection lost').waitFor()
+        await draw(page, [0.2, 0.2], [0.3, 0.3])
+        for (const method of methods)
+          await manage(plenum, { method, documentID: sketch.slice(1), contents: '' }, secrets)
+        await page.context().setOffline(false)
+        await page.getByText('has been deleted or replaced').waitFor()
+        await page.reload()
+        await page.locator('.page.in').waitFor()
+        assert.equal(await page.locator('#summary').textContent(), summary)
+      }
+    })
+
     test('without a name in the URL, the page generates one that can be shared', async (t) => {
       const page = await visit(t, '')
       const address = page.url()

@@ -122,6 +122,8 @@ export class SketchClient {
   }
 
   #follow(state: State): void {
+    // The pending entries of a deleted sketch must not end up in another. Those of a restored one are still wanted.
+    if (state.phase === 'ended' && state.message === 'does not exist') this.#draftStorage.write(null)
     if (state.phase === 'online') this.#joined()
     else if (state.phase !== 'ended') this.#update({ phase: state.phase })
     else if (state.ending === 'gone' || state.ending === 'denied') this.#update({ phase: state.ending })
@@ -211,14 +213,14 @@ export class SketchClient {
   #update(change: Partial<Sketch>, news: readonly Entry[] = []): void {
     const before = this.sketch
     this.sketch = { ...before, ...change }
-    if (this.sketch.pending !== before.pending || this.sketch.phase === 'gone') this.#keep()
+    if (this.sketch.pending !== before.pending) this.#keep()
     this.#changed(this.sketch, news)
   }
 
-  /** Saves the pending entries. Those of a deleted sketch are discarded, so that they cannot end up in another. */
+  /** Saves the pending entries. */
   #keep(): void {
     let lines = ''
-    for (const entry of this.sketch.phase === 'gone' ? [] : this.sketch.pending) {
+    for (const entry of this.sketch.pending) {
       const line = lineOf(entry)
       if (lines.length + line.length > maxKept) break
       lines += line

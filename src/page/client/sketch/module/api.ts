@@ -12,7 +12,7 @@ export interface Options {
 }
 
 /**
- * The reason for a final disconnect. `left`: `leave()` was called; `gone`: the document was deleted or replaced;
+ * The reason for a final disconnect. `left`: `leave()` was called; `gone`: the document was deleted, replaced or restored;
  * `denied`: the token does not allow it; `origin`: this page is not in the server's `-document-origin`;
  * `refused`: see `message`.
  */

@@ -106,13 +106,42 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
       await assertInSight(desk.chair.getByText(/payable/).first())
     })
 
+  test('an edited text ends with its confirmation, and brings back no annulled amendment', async (t) => {
+    const desk = await twoChairs(
+      t,
+      [fee],
+      amend('100', '150'),
+      amend('March', 'May'),
+      ...carry(2),
+      ...carry(3),
+    )
+    const field = desk.chair.getByLabel('The text as amended')
+    await field.fill('The fee is 150.\nIt is payable in May.')
+    await press(button(desk.chair, 'Confirm the text'))
+    await goOn(desk.chair, 'Put to the vote')
+    await press(button(desk.chair, 'Back'))
+    assert.equal(await desk.chair.getByText(/gone on without/).count(), 0)
+    await desk.colleague({ type: 'annul', poll: (await desk.polls())[0].id, reason: 'A slip' })
+    assert.match(await field.inputValue(), /^The fee is 100\./)
+  })
+
+  test('an edit stays in sight when a colleague confirms the text without it', async (t) => {
+    const desk = await twoChairs(t, [fee], amend('100', '150'), ...carry(2))
+    await desk.chair.getByLabel('The text as amended').fill('The fee is 150.\nIt is payable in March.')
+    await desk.colleague(confirmingFirst)
+    await mainButton(desk.chair, 'Put to the vote').waitFor()
+    assert.match(await desk.chair.locator('body').innerText(), /gone on without[^]*payable/)
+    await lookAt(desk.chair, 'edit-overtaken')
+  })
+
   test('saving a motion in its form confirms no text past an amendment', async (t) => {
     const desk = await twoChairs(t, [fee], amend('100', '150'))
     await pressRare(desk.chair, 'Edit the item')
     await desk.chair.locator('.prepare-body textarea').first().fill(original.replace('due', 'payable'))
     await desk.stall(() => scrollAndPress(button(desk.chair, 'Save the item')), ...carry(2))
     await desk.refused(/has just changed “Fee”/)
-    await desk.chair.getByText('please confirm the new text of the motion first').waitFor()
+    await desk.chair.getByText('Copy your change, press Cancel').waitFor()
+    await lookAt(desk.chair, 'text-held')
     assert.equal((await desk.stored())[0].text, original)
   })
 

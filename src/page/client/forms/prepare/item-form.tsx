@@ -39,7 +39,6 @@ import { officesUnder } from '../../../../meeting/parts/agenda/offices.ts'
 import { isHeadingOfOffices } from './offices.ts'
 import { OfficesForm } from './offices-form.tsx'
 import { itemStampOf } from '../../../../meeting/parts/agenda/item-stamp.ts'
-import { deskRefusalText } from '../terms/refusals.ts'
 import { editedAgainstKept, withKeptTerms } from '../terms/next-terms.ts'
 
 type ItemProps = PanelProps & { item: Item }
@@ -321,7 +320,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           )}
           {isTextHeld && (
             <p class="fault" role="alert">
-              {deskRefusalText({ code: 'textUnconfirmed' })}
+              {t('item.textHeld')}
             </p>
           )}
           {isRewordedLate && <BoxAhead lead="always.words" when="changed" />}

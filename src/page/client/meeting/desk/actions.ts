@@ -432,7 +432,7 @@ const atOwnStep = (state: State, item: Item, actions: Actions): Actions =>
 
 function atAmended(state: State, { item, text, unworded }: Extract<Phase, { type: 'amended' }>): Actions {
   const give: Command[] = [{ type: 'item', item: item.id, ...withBase({ text }, item) }]
-  const ask = { title: 'ask.lacking', more: 'ask.lackingMore', yes: 'do.confirm' } as const
+  const ask = { title: 'ask.lacking', more: 'ask.lackingMore', yes: 'ask.lackingYes' } as const
   const values = { n: unworded.length, labels: t.list(unworded.map(({ label }) => label)) }
   const confirm: Action = { says: 'do.confirm', give, ...(unworded.length > 0 && { ask, values }) }
   if (openAmendments(state.agenda, item).length > 0 || nextClauseOf(state.agenda, item) || !isChair(state))

@@ -110,14 +110,18 @@ export function amendedFrom({ agenda }: State): number | undefined {
   return item?.amended ? stampOf([item.text, item.unconfirmed]) : undefined
 }
 
-/** What still holds of `local`. A review has a copy of its item's terms, and so ends if another officer changes those. */
+/**
+ * What still holds of `local`. A review has a copy of its item's terms, and an edited text one of its motion and
+ * amendments. Each ends when those change.
+ */
 export function localNow(state: State, local: Local): Local {
   const at = momentOf(state)
   if (local.at !== at) return { at, unstarted: local.unstarted, unticked: local.unticked }
-  const source = amendedFrom(state)
-  if (local.wording && local.wordedFrom && source && source !== local.wordedFrom)
-    return { ...local, wording: undefined }
-  return local.prepared && local.prepared !== preparedFor(state, local) ? { ...local, review: null } : local
+  return {
+    ...local,
+    ...(local.wordedFrom !== amendedFrom(state) && { wording: undefined }),
+    ...(local.prepared && local.prepared !== preparedFor(state, local) && { review: null }),
+  }
 }
 
 /** Whether the last motion is tied and somebody here can decide that. Until then the server lets no other vote begin. */

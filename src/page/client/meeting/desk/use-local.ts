@@ -18,7 +18,10 @@ type KeptLocal = Readonly<{
 export function useLocal(state: State, first: Local): KeptLocal {
   const [kept, keep] = useDeskValue('desk', first)
   const local = localNow(state, kept)
-  const overtaken = kept === local || kept.isRescued ? [] : typedAtDesk(kept).filter(Boolean)
+  const atHand = typedAtDesk(local)
+  const overtaken = kept.isRescued
+    ? []
+    : typedAtDesk(kept).filter((words) => words && !atHand.includes(words))
   function markRescued(): void {
     if (overtaken.length > 0) keep({ ...kept, isRescued: true })
   }

@@ -25,6 +25,7 @@ import {
   type FolderConfig,
   rebuild,
   rebuildUnasked,
+  removeUndecided,
   requireTarget,
   settleRebuild,
   shelvesOf,
@@ -81,6 +82,7 @@ export async function openFolder(
   try {
     await prepare(folder, command)
     const opened = (postgres = await openPostgres(config, command, deps))
+    await removeUndecided(folder)
     // A restore brings its own files.
     if (command !== 'restore') await makeFiles(config, command, deps.log)
     if (command === 'serve') await warnOfAge(folder, deps)

@@ -3,14 +3,15 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../db/local/account.ts'
-import { currentBackup, isKnownClean } from '../db/local/seal.ts'
+import { currentBackup, isKnownClean, readSeal } from '../db/local/seal.ts'
 
 /**
  * Deletes the data in `old` if it may hold secrets, and `restored` is a backup with all of it. A PostgreSQL that runs has no
  * such backup. The folder stays, since its name tells another process that this rebuild is done. Returns whether the data is gone.
  */
 export async function deleteIfSecret(old: string, restored: string): Promise<boolean> {
-  if ((await currentBackup(old)) !== restored || (await isKnownClean(old))) return false
+  // A seal that does not say was also written without a look for other databases.
+  if ((await currentBackup(old)) !== restored || (await readSeal(old))?.isClean !== false) return false
   const data = join(old, 'data')
   // What cannot be deleted is reported.
   await rm(data, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined)

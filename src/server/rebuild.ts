@@ -54,6 +54,12 @@ export async function settleRebuild(folder: string): Promise<void> {
   }
 }
 
+/** Removes the whole copies that were never put in place. No rebuild can want them once the folder's PostgreSQL has changed. */
+export async function removeUndecided(folder: string): Promise<void> {
+  for (const name of await readdir(folder))
+    if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
+}
+
 /** What a start does if the folder's PostgreSQL is gone. Resolves to what was done; throws `SetupError` if nothing was. */
 export async function rebuildUnasked(
   config: FolderConfig,
@@ -143,8 +149,7 @@ export async function rebuild(
   } finally {
     await remove(half)
   }
-  for (const name of await readdir(folder))
-    if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
+  await removeUndecided(folder)
   const what = major === target.major ? 'been rebuilt' : `moved from PostgreSQL ${major} to ${target.major}`
   const left = (await deleteIfSecret(old, resolve(backup)))
     ? "The old data is deleted, since that backup has all of it, and its files may have held a vote's secrets"

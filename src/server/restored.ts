@@ -48,9 +48,9 @@ export async function settleRestore(
 ): Promise<{ keepsDomain: boolean; notes: string[] }> {
   const ended: string[] = []
   for (const schema of schemas) ended.push(...((await schema.mendRestored?.(tx)) ?? []))
+  if (known === 'current') return { keepsDomain: true, notes: ended }
   // The backup cannot know which of these were deleted after it. The next listing of each place tells.
   await tx`delete from plenum.secret_backup`
-  if (known === 'current') return { keepsDomain: true, notes: ended }
   for (const schema of schemas) await schema.noteLoss?.(tx)
   // Without organisers there are no votes in a backup, and nobody could end the time as a copy.
   if (!(await hasOrganisers(tx))) return { keepsDomain: true, notes: ended }

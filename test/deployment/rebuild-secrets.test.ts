@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { copyFile, readdir, rm } from 'node:fs/promises'
+import { copyFile, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { localOptions } from '../../src/db/local/address.ts'
@@ -70,6 +70,31 @@ test("the data that a rebuild sets aside hides no vote's secrets", { skip: lack 
     await club.plenum.logged(({ event }) => event === 'secretBackupDeleted', 60_000)
     await club.plenum.stop()
     assert.deepEqual(await searchFolder(folder.path, { key: [key] }), { key: [] })
+  })
+
+  await t.test('a start removes the copy that a killed rebuild has left', async () => {
+    const ready = join(folder.path, 'postgres.ready-0123abcd')
+    await cp(join(folder.path, 'postgres', 'data'), join(ready, 'data'), { recursive: true })
+    club.plenum = await folder.start(flags, both)
+    await assert.rejects(readdir(ready), { code: 'ENOENT' })
+  })
+
+  await t.test('a backup with secrets in a former place is still remembered', async () => {
+    await sql`insert into plenum.secret_backup values ('lost.plenum', 'local', '/media/stick', '2020-01-01')`
+    await rebuild('LAST')
+    const kept = await sql`delete from plenum.secret_backup where name = 'lost.plenum' returning location`
+    assert.deepEqual([...kept], [{ location: '/media/stick' }])
+  })
+
+  await t.test("old data stays if 0.10.0 stopped it, which did not look for others' databases", async () => {
+    await club.plenum.stop()
+    const file = join(folder.path, 'postgres', 'backup.json')
+    const { isClean: _, ...seal } = JSON.parse(await readFile(file, 'utf8'))
+    await writeFile(file, JSON.stringify(seal))
+    const { stdout } = await rebuild('LAST')
+    assert.match(stdout, /The old files are in/)
+    assert.equal(await isReported(), true)
+    await rm(oldFolderIn(stdout), { recursive: true })
   })
 
   await t.test('old data without secrets stays, and is not reported', async () => {

@@ -14,8 +14,8 @@ const Seal = v.object({
   backup: v.string(),
   position: v.string(),
   control: v.string(),
-  /** Whether PostgreSQL's files were free of votes' secrets, also of deleted ones. */
-  isClean: v.optional(v.boolean(), false),
+  /** Whether PostgreSQL's files were free of votes' secrets, also of deleted ones. 0.10.0 did not say. */
+  isClean: v.optional(v.boolean()),
 })
 export type Seal = v.InferOutput<typeof Seal>
 
@@ -77,7 +77,7 @@ export async function currentBackup(cluster: string): Promise<string | null> {
 /** Whether this stopped PostgreSQL's files are known to hold no vote's secrets. */
 export async function isKnownClean(cluster: string): Promise<boolean> {
   const seal = await parseSeal(cluster)
-  return seal !== null && seal.isClean && (await isUnbroken(cluster, seal))
+  return seal?.isClean === true && (await isUnbroken(cluster, seal))
 }
 
 /** When PostgreSQL last wrote to its log of changes. */

@@ -134,6 +134,34 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
     await lookAt(desk.chair, 'edit-overtaken')
   })
 
+  test('a confirmed edit is not called lost when a colleague corrects the motion', async (t) => {
+    const desk = await twoChairs(t, [fee], amend('100', '150'), ...carry(2))
+    const edited = 'The fee is 150.\nIt is payable in March.'
+    await desk.chair.getByLabel('The text as amended').fill(edited)
+    await press(button(desk.chair, 'Confirm the text'))
+    await mainButton(desk.chair, 'Put to the vote').waitFor()
+    await desk.colleague({ type: 'item', item: 1, text: edited.replace('March', 'April') })
+    await desk.chair.getByText(/April/).first().waitFor()
+    assert.equal(await desk.chair.getByText(/gone on without/).count(), 0)
+  })
+
+  test("an amendment's new words stay in sight when a colleague changes its motion", async (t) => {
+    const desk = await twoChairs(
+      t,
+      [fee],
+      amend('100', '150'),
+      amend('100', '120'),
+      ...carry(2),
+      confirmingFirst,
+      goTo(3),
+    )
+    await button(desk.chair, 'It falls').waitFor()
+    await desk.chair.getByRole('textbox').first().fill('The fee is 120 for pupils.')
+    await desk.colleague({ type: 'item', item: 1, text: confirmingFirst.text.replace('March', 'April') })
+    await desk.colleague({ type: 'census' })
+    await until('they are quoted', () => desk.chair.getByText(/gone on without.*pupils/).count(), 5000)
+  })
+
   test('saving a motion in its form confirms no text past an amendment', async (t) => {
     const desk = await twoChairs(t, [fee], amend('100', '150'))
     await pressRare(desk.chair, 'Edit the item')

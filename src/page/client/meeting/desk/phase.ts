@@ -110,6 +110,12 @@ export function amendedFrom({ agenda }: State): number | undefined {
   return item?.amended ? stampOf([item.text, item.unconfirmed]) : undefined
 }
 
+/** The present text of the motion that the item under way would amend. */
+function textUnderAmendment({ agenda }: State): string | undefined {
+  const motion = itemWith(agenda, amendedMotion(itemNow(agenda)))
+  return motion && presentText(agenda, motion)
+}
+
 /**
  * What still holds of `local`. A review has a copy of its item's terms, and an edited text one of its motion and
  * amendments. Each ends when those change.
@@ -120,6 +126,7 @@ export function localNow(state: State, local: Local): Local {
   return {
     ...local,
     ...(local.wordedFrom !== amendedFrom(state) && { wording: undefined }),
+    ...(local.rewording && local.rewording.present !== textUnderAmendment(state) && { rewording: undefined }),
     ...(local.prepared && local.prepared !== preparedFor(state, local) && { review: null }),
   }
 }
@@ -147,7 +154,7 @@ function overtakenOf({ agenda }: State, item: Item, rewording: Local['rewording'
   const amendment = besideCarried(agenda, motion, item)
   const present = presentText(agenda, motion)
   if (!isOvertaken(present, amendment)) return null
-  const fields = rewording?.present === present ? rewording.fields : wordsAtClashes(present, amendment)
+  const fields = rewording?.fields ?? wordsAtClashes(present, amendment)
   const clashes = clashesIn(present, amendment)
   return {
     type: 'overtaken',

@@ -2,8 +2,10 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import { fold } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { amendedFrom, type Local, localNow, preparedFor } from './phase.ts'
+import { itemNow } from './order.ts'
 import { unstartedAfter, withoutStarted } from './chosen.ts'
 import { typedAtDesk } from './typed.ts'
 import { useUnrecorded } from './unrecorded.tsx'
@@ -43,6 +45,11 @@ export function useLocal(state: State, first: Local): KeptLocal {
     } else if (unstarted !== kept.unstarted) keep({ ...kept, unstarted })
     lastAt.current = local.at
   }, [local.at, state.nextTerms])
+  const isConfirmed =
+    kept.wording !== local.wording && fold(kept.wording ?? '') === fold(itemNow(state.agenda)?.text ?? '')
+  useLayoutEffect(() => {
+    if (isConfirmed && kept.at === local.at) keep({ ...kept, wording: undefined })
+  }, [isConfirmed])
   function change(changes: Partial<Local>): void {
     // A review leaves the last step, which would hide it.
     const next = { ...local, ...(changes.review && { isEnding: false }), ...changes, isRescued: false }

@@ -122,7 +122,7 @@ export class SketchClient {
   }
 
   #follow(state: State): void {
-    // The pending entries of a deleted sketch must not end up in another. Those of a restored one are still wanted.
+    // A deleted sketch needs no pending entries. A restored one does, and cannot be told from a replaced one.
     if (state.phase === 'ended' && state.message === 'does not exist') this.#draftStorage.write(null)
     if (state.phase === 'online') this.#joined()
     else if (state.phase !== 'ended') this.#update({ phase: state.phase })

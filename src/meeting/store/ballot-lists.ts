@@ -5,15 +5,8 @@ import type { ISql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { inSlices, readBallots } from '../parts/ballot/list.ts'
 import type { Published } from '../parts/ballot/published.ts'
-import {
-  type ListTree,
-  type Proof,
-  proofOf,
-  type Root,
-  rootLineStart,
-  rootsIn,
-  treeOf,
-} from '../parts/ballot/root.ts'
+import { type ListTree, type Proof, type Root, rootLineStart, rootsIn, treeOf } from '../parts/ballot/root.ts'
+import { proofOf } from '../parts/ballot/group-proof.ts'
 
 /** Builds a list's tree with OpenSSL's hash, which is many times faster than WebCrypto's for short texts. */
 export function buildListTree(list: Published): Promise<ListTree> {

@@ -5,16 +5,8 @@ import { publish, publishSealed } from '../../../../test/support/ballots.ts'
 import { systemLine } from '../../model/lines.ts'
 import { buildListTree } from '../../store/ballot-lists.ts'
 import { checkBallots, type Published } from './published.ts'
-import {
-  hasRoots,
-  isListed,
-  type ListTree,
-  type Proof,
-  proofOf,
-  rootsIn,
-  type Sought,
-  treeOf,
-} from './root.ts'
+import { hasRoots, isListed, type ListTree, type Proof, rootsIn, type Sought, treeOf } from './root.ts'
+import { proofOf } from './group-proof.ts'
 import { makeBallotKeys } from './sign.ts'
 
 type Second = { rootOf: (list: Published) => string; checkList: (text: string) => { status: number } }

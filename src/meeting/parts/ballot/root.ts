@@ -7,7 +7,7 @@
 import * as v from 'valibot'
 import { hexOf, sha256 } from './check.ts'
 import { bytes } from './fields.ts'
-import { buildTree, type Bytes, type Hash, headByPath, headOf, joined, pathOf, type Tree } from './merkle.ts'
+import { buildTree, type Bytes, type Hash, headByPath, headOf, joined, type Tree } from './merkle.ts'
 import { type Ballot, fromBase64url, shortHash, stampText, toBase64url } from './texts.ts'
 
 type Of = Readonly<{ meeting: number; poll: number }>
@@ -32,7 +32,7 @@ export type Proof = v.InferOutput<typeof Proof>
 
 /** The average group has at least this many entries, unless it is the only one. */
 const groupSize = 64
-const hashLength = 32
+export const hashLength = 32
 
 const groupsFor = (entries: number): number => Math.max(1, Math.floor(entries / groupSize))
 const placeAmong = (groups: number, entry: Bytes): number =>
@@ -78,18 +78,6 @@ export async function treeOf(list: List, hash: Hash = sha256): Promise<ListTree>
     named: { root: await rootText(hash, list, sizes, await headOf(hash, tree)), ...sizes },
     groups,
     tree,
-  }
-}
-
-/** Returns null if there is no such group. */
-export function proofOf({ groups, tree }: ListTree, group: number): Proof | null {
-  const leaf = groups[group]
-  if (!leaf) return null
-  return {
-    entries: Array.from({ length: leaf.length / hashLength }, (_, n) =>
-      toBase64url(leaf.subarray(n * hashLength, (n + 1) * hashLength)),
-    ),
-    path: pathOf(tree, group).map(toBase64url),
   }
 }
 

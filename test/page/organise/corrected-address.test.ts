@@ -4,7 +4,6 @@ import type { Page } from 'playwright-core'
 import { launchChromium, noChromium } from '../../support/browser.ts'
 import { confirm } from '../../support/desk-page.ts'
 import { openSignedIn } from '../../support/drafts.ts'
-import { button } from '../../support/in-sight.ts'
 import { openMailingClub } from '../../support/mailing-club.ts'
 import { pressEach } from '../../support/secretary-pages.ts'
 
@@ -15,7 +14,8 @@ suite('the correction of an organiser’s address', { skip: noChromium }, async 
 
   async function save(page: Page): Promise<void> {
     await confirm(page, 'Save')
-    await button(page, 'Correct the address').waitFor({ state: 'detached' })
+    // The button is disabled while it saves, and goes only afterwards.
+    await page.getByRole('button', { name: 'Correct the address' }).waitFor({ state: 'detached' })
   }
 
   test('made on three pages mails one link, and signs nobody out', async (t) => {

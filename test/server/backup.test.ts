@@ -45,6 +45,13 @@ async function contents(sql: Sql): Promise<Record<string, unknown>> {
       .map(({ conname }) => String(conname))
       .toSorted()
   })
+  // A restore numbers the documents anew, so their rows are compared by id.
+  for (const { number, id } of (all['plenum.document'] ?? []).map((row) => JSON.parse(row)))
+    for (const table of ['document', 'document_part', 'document_key', 'document_session'])
+      all[`plenum.${table}`] = all[`plenum.${table}`]
+        .map((row) => row.replace(new RegExp(`(?<="(?:number|document)": )${number}\\b`), id))
+        .toSorted()
+  delete all['plenum.document_number_seq']
   // A folder's server does this work by itself, and strikes it off.
   delete all['plenum.owed_rewrite']
   return all

@@ -195,9 +195,10 @@ suite('secret votes for members without a device', { skip }, async () => {
     await page.setViewportSize(laptop)
     await picture(page, 'postal-visit-1280')
     await endAndGoBack('Done')
-    assert.deepEqual(
-      await page.evaluate('Object.keys(localStorage).filter((key) => !/vault$/.test(key))'),
-      [],
+    // Only the random id of the typing stays, so that no other tab can claim it.
+    assert.match(
+      await page.evaluate('Object.entries(localStorage).filter(([key]) => !/vault$/.test(key)).join()'),
+      /^plenum:\w+:plenum:typing,"[\da-f-]{36}"$/,
     )
 
     await page.goto(club.plenum.url((await vote.pathOf(hal)).replace('meeting', 'join')))

@@ -8,7 +8,7 @@ import { blankTerms } from '../../forms/terms/terms.ts'
 import { foldLinks } from './fold.ts'
 import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
-import { type Local, momentOf, phaseOf } from './phase.ts'
+import { amendedFrom, type Local, momentOf, phaseOf } from './phase.ts'
 import { isSecretAgain, reviewed, reviewOf } from './review.ts'
 import { typedAtDesk } from './typed.ts'
 import { withBase } from '../../../../hub/base-stamps.ts'
@@ -171,7 +171,7 @@ test('the desk asks before it confirms a text that lacks a carried amendment', (
     amendment(3, fee(120, 'June', 'We hum.'), { ...carried, original, label: '1.2' }),
   ])
   function askedAbout(wording?: string): unknown[] {
-    const { main, beside } = desk(state, 0, { wording })
+    const { main, beside } = desk(state, 0, { wording, wordedFrom: amendedFrom(state) })
     return [main, beside].map(({ ask, values }) => ask && values.labels)
   }
   for (const lacking of [undefined, fee(110, 'June'), fee(110, 'May', 'We hum.')])

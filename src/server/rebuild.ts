@@ -10,7 +10,7 @@ import { listShelved } from './backup-shelf.ts'
 import { exists, serverAccount } from '../db/local/account.ts'
 import { localOptions } from '../db/local/address.ts'
 import { type Binaries, type Machine, type MajorGone, newestOwn, oldestMajor } from '../db/local/binaries.ts'
-import { majorOf, runningServer } from '../db/local/cluster.ts'
+import { hasStopped, majorOf, runningServer } from '../db/local/cluster.ts'
 import { FolderInUse, LocalPostgres } from '../db/local/local-postgres.ts'
 import { controlOf, currentBackup, lastWritten } from '../db/local/seal.ts'
 import { SetupError } from '../db/schema.ts'
@@ -54,10 +54,15 @@ export async function settleRebuild(folder: string): Promise<void> {
   }
 }
 
-/** Removes the whole copies that were never put in place. No rebuild can want them once the folder's PostgreSQL has changed. */
+/** Removes the copies that are no longer being filled, and were never put in place. No rebuild can want them once the folder's PostgreSQL has changed. */
 export async function removeUndecided(folder: string): Promise<void> {
-  for (const name of await readdir(folder))
-    if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
+  const real = await realpath(folder)
+  for (const name of await readdir(real)) {
+    const copy = join(real, name)
+    // The number in a half one's name may be another process's by now.
+    if (name.startsWith('postgres.ready-') || (name.startsWith('postgres.half-') && (await hasStopped(copy))))
+      await remove(copy)
+  }
 }
 
 /** What a start does if the folder's PostgreSQL is gone. Resolves to what was done; throws `SetupError` if nothing was. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { copyFile, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import process from 'node:process'
 import { test } from 'node:test'
 import { localOptions } from '../../src/db/local/address.ts'
 import { newestOwn, programFolders } from '../../src/db/local/binaries.ts'
@@ -72,11 +73,15 @@ test("the data that a rebuild sets aside hides no vote's secrets", { skip: lack 
     assert.deepEqual(await searchFolder(folder.path, { key: [key] }), { key: [] })
   })
 
-  await t.test('a start removes the copy that a killed rebuild has left', async () => {
-    const ready = join(folder.path, 'postgres.ready-0123abcd')
-    await cp(join(folder.path, 'postgres', 'data'), join(ready, 'data'), { recursive: true })
+  await t.test('a start removes the copies that killed rebuilds have left', async () => {
+    // A process that lives has the number of the second.
+    const copies = ['ready-0123abcd', `half-${process.pid}`].map((name) =>
+      join(folder.path, `postgres.${name}`),
+    )
+    for (const copy of copies)
+      await cp(join(folder.path, 'postgres', 'data'), join(copy, 'data'), { recursive: true })
     club.plenum = await folder.start(flags, both)
-    await assert.rejects(readdir(ready), { code: 'ENOENT' })
+    for (const copy of copies) await assert.rejects(readdir(copy), { code: 'ENOENT' })
   })
 
   await t.test('a backup with secrets in a former place is still remembered', async () => {

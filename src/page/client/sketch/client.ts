@@ -88,8 +88,8 @@ export class SketchClient {
   }
 
   start(): void {
-    const { length: offset = 0, generation = 0 } = this.#document ?? {}
-    const options = { url: this.#url, id: this.#id, offset, generation }
+    const { length: offset = 0, generation = 0, tail = new Uint8Array() } = this.#document ?? {}
+    const options = { url: this.#url, id: this.#id, offset, generation, tail }
     const shared = new SharedDocument(options, (obstacle) => this.#update({ obstacle }))
     shared.onstate = (state) => this.#follow(state)
     shared.ondata = (data) => this.#take(data)

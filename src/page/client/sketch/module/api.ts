@@ -9,6 +9,8 @@ export interface Options {
   offset?: number
   /** To resume: the `generation` that those bytes came from. */
   generation?: number
+  /** To resume: the last of those bytes, as in `tail`. */
+  tail?: Uint8Array
 }
 
 /**
@@ -41,6 +43,8 @@ export interface SharedDocument {
   readonly length: number
   /** Tells this document from others that have had its id. It is 0 until the document is open. */
   readonly generation: number
+  /** The last 1,024 bytes that have come. A reconnect checks that the document still has them. */
+  readonly tail: Uint8Array
   /** The keys that have a value. It is empty while there is no connection. */
   readonly keys: ReadonlyMap<string, string>
   onstate: ((state: State) => void) | null

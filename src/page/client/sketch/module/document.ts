@@ -31,6 +31,9 @@ const passing = new Set([
 /** The protocol has no ping. A key with a wrong version is refused without side effects. */
 const ping = setKeyMessage({ name: 'ping', value: '', oldVersion: 2 ** 32 - 1, version: 0, request: 0 })
 
+/** A database that returns to a dump or a snapshot keeps its generations, so a reconnect compares this many of the last bytes. */
+const tailBytes = 1024
+
 const bytesOf = (data: Uint8Array | string): Bytes =>
   typeof data === 'string' ? new TextEncoder().encode(data) : Uint8Array.from(data)
 
@@ -38,6 +41,7 @@ export class SharedDocument implements api.SharedDocument {
   state: api.State = { phase: 'connecting' }
   length: number
   generation: number
+  tail: Bytes
   onstate: api.SharedDocument['onstate'] = null
   ondata: api.SharedDocument['ondata'] = null
   onkeys: api.SharedDocument['onkeys'] = null
@@ -49,13 +53,18 @@ export class SharedDocument implements api.SharedDocument {
   #joiner = new Reassembler()
   /** The server's error for the append that is under way. Its answer follows. */
   #complaint: string | null = null
+  /** How many bytes of the tail the server's next append repeats. */
+  #repeated = 0
+  /** Whether the last opening ended within the tail. Asked for the whole length, the server tells lag from loss. */
+  #isAhead = false
 
   constructor(
-    { url, id, offset = 0, generation = 0 }: api.Options & { url: string },
+    { url, id, offset = 0, generation = 0, tail = new Uint8Array() }: api.Options & { url: string },
     obstructed: (obstacle: Obstacle | null) => void,
   ) {
     this.length = offset
     this.generation = generation
+    this.tail = bytesOf(tail.subarray(Math.max(0, tail.length - offset)))
     this.#socket = new Socket({
       open: () => {
         this.#change({ phase: 'connecting' })
@@ -63,7 +72,9 @@ export class SharedDocument implements api.SharedDocument {
         return new WebSocket(url)
       },
       opened: () => {
-        this.#send(initMessage(id, this.length, { mayCreate: this.generation === 0 && this.length === 0 }))
+        this.#repeated = this.#isAhead ? 0 : this.tail.length
+        const mayCreate = this.generation === 0 && this.length === 0
+        this.#send(initMessage(id, this.length - this.#repeated, { mayCreate }))
         // Its answer follows the document and its keys.
         this.#send(ping)
       },
@@ -133,10 +144,7 @@ export class SharedDocument implements api.SharedDocument {
         this.generation ||= heard.generation
         if (heard.generation !== 0 && heard.generation !== this.generation)
           return this.end('gone', 'was replaced')
-        // Bytes are missing or duplicated. Those that have come are still valid, so reconnect and fetch the rest.
-        if (heard.offset !== this.length) return this.#socket.lose()
-        this.#appends.saw(heard.offset, heard.data)
-        return this.#take(heard.data)
+        return this.#appended(heard.offset, heard.data)
       case 'answer': {
         const stored = this.#appends.answered(heard.result, heard.length, this.#complaint)
         this.#complaint = null
@@ -155,6 +163,23 @@ export class SharedDocument implements api.SharedDocument {
     }
   }
 
+  #appended(offset: number, data: Bytes): void {
+    const repeated = this.#repeated
+    this.#repeated = 0
+    // Bytes are missing or duplicated. Those that have come are still valid, so reconnect and fetch the rest.
+    if (offset + repeated !== this.length) return this.#socket.lose()
+    // After either, the tail has yet to be compared.
+    if (this.#isAhead || data.length < repeated) {
+      this.#isAhead = !this.#isAhead
+      return this.#socket.lose()
+    }
+    if (data.subarray(0, repeated).some((byte, n) => byte !== this.tail[n]))
+      return this.end('gone', 'was replaced')
+    const added = data.subarray(repeated)
+    this.#appends.saw(this.length, added)
+    this.#take(added)
+  }
+
   #joined(): void {
     if (this.state.phase === 'online') return
     this.#socket.joined()
@@ -165,6 +190,10 @@ export class SharedDocument implements api.SharedDocument {
   #take(data: Bytes | null): void {
     if (!data?.length) return
     this.length += data.length
+    const joined = new Uint8Array(this.tail.length + Math.min(data.length, tailBytes))
+    joined.set(this.tail)
+    joined.set(data.subarray(-tailBytes), this.tail.length)
+    this.tail = joined.slice(-tailBytes)
     this.ondata?.(data)
   }
 

@@ -19,13 +19,13 @@ import type { Door, Outcome } from '../hub/door.ts'
 import { type AutoBackups, maxBackupMs } from './auto-backups.ts'
 import { runCommand, withDatabase } from './commands.ts'
 import { LostKeys, makeMissing, replaceLost } from './folder-keys.ts'
+import { removeUndecided } from './old-data.ts'
 import {
   commandOn,
   describeLoss,
   type FolderConfig,
   rebuild,
   rebuildUnasked,
-  removeUndecided,
   requireTarget,
   settleRebuild,
   shelvesOf,

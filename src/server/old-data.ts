@@ -1,8 +1,9 @@
-// The data that a rebuild has set aside. No count reaches it, so it would keep a vote's secrets for good.
+// The data that a rebuild has set aside or left behind. No count reaches it, so it would keep a vote's secrets for good.
 
-import { readdir, rm } from 'node:fs/promises'
+import { readdir, realpath, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../db/local/account.ts'
+import { hasStopped } from '../db/local/cluster.ts'
 import { currentBackup, isKnownClean, readSeal } from '../db/local/seal.ts'
 
 /**
@@ -14,7 +15,7 @@ export async function deleteIfSecret(old: string, restored: string): Promise<boo
   if ((await currentBackup(old)) !== restored || (await readSeal(old))?.isClean !== false) return false
   const data = join(old, 'data')
   // What cannot be deleted is reported.
-  await rm(data, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined)
+  await remove(data)
   return !(await exists(data))
 }
 
@@ -28,3 +29,17 @@ export async function listOldSecrets(folder: string): Promise<string[]> {
   }
   return found
 }
+
+/** Removes the copies that are no longer being filled, and were never put in place. No rebuild can want them once the folder's PostgreSQL has changed. */
+export async function removeUndecided(folder: string): Promise<void> {
+  const real = await realpath(folder)
+  for (const name of await readdir(real)) {
+    const copy = join(real, name)
+    // The number in a half one's name may be another process's by now.
+    if (name.startsWith('postgres.ready-') || (name.startsWith('postgres.half-') && (await hasStopped(copy))))
+      await remove(copy)
+  }
+}
+
+export const remove = (path: string): Promise<void> =>
+  rm(path, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined)

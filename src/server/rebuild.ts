@@ -3,14 +3,14 @@
  * `postgres.ready-ID` when it is whole. Then `postgres` becomes `postgres.old-ID`, which is the step that decides.
  */
 import { createHash } from 'node:crypto'
-import { readdir, realpath, rename, rm } from 'node:fs/promises'
+import { readdir, realpath, rename } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { listShelved } from './backup-shelf.ts'
 import { exists, serverAccount } from '../db/local/account.ts'
 import { localOptions } from '../db/local/address.ts'
 import { type Binaries, type Machine, type MajorGone, newestOwn, oldestMajor } from '../db/local/binaries.ts'
-import { hasStopped, majorOf, runningServer } from '../db/local/cluster.ts'
+import { majorOf, runningServer } from '../db/local/cluster.ts'
 import { FolderInUse, LocalPostgres } from '../db/local/local-postgres.ts'
 import { controlOf, currentBackup, lastWritten } from '../db/local/seal.ts'
 import { SetupError } from '../db/schema.ts'
@@ -18,7 +18,7 @@ import { isAlive } from '../edge/process/processes.ts'
 import { syncFolder } from '../edge/files/write-file.ts'
 import type { Outcome } from '../hub/door.ts'
 import { runRestore } from './backup.ts'
-import { deleteIfSecret } from './old-data.ts'
+import { deleteIfSecret, remove, removeUndecided } from './old-data.ts'
 import type { Config } from './settings/config.ts'
 import { backupsName, postgresName } from './settings/folder-defaults.ts'
 import type { Known } from './restored.ts'
@@ -51,17 +51,6 @@ export async function settleRebuild(folder: string): Promise<void> {
       await remove(join(folder, name))
     if (step === 'ready' && names.includes(`postgres.old-${id}`) && !names.includes(postgresName))
       await renameOnce(join(folder, name), join(folder, postgresName))
-  }
-}
-
-/** Removes the copies that are no longer being filled, and were never put in place. No rebuild can want them once the folder's PostgreSQL has changed. */
-export async function removeUndecided(folder: string): Promise<void> {
-  const real = await realpath(folder)
-  for (const name of await readdir(real)) {
-    const copy = join(real, name)
-    // The number in a half one's name may be another process's by now.
-    if (name.startsWith('postgres.ready-') || (name.startsWith('postgres.half-') && (await hasStopped(copy))))
-      await remove(copy)
   }
 }
 
@@ -161,9 +150,6 @@ export async function rebuild(
     : `The old files are in ${old}: delete them once you have seen that all is well`
   return `the folder has ${what}, with the data of ${backup}. ${left}${known === 'current' ? '' : `\n${restored.text}`}`
 }
-
-const remove = (path: string): Promise<void> =>
-  rm(path, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined)
 
 /** It is no failure if another process was faster. */
 async function renameOnce(from: string, to: string): Promise<void> {

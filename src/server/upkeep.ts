@@ -15,7 +15,7 @@ import { copyWords, isCopy } from '../db/backup/restored.ts'
 import { troubleOf } from './offsite/plan.ts'
 import { sendIfDue } from './offsite/send.ts'
 import { confirmDeleted, type PlaceKind, readKeptBackups, replacementMs } from './kept-backups.ts'
-import { listOldSecrets } from './old-data.ts'
+import { listOldSecrets, removeUndecided } from './old-data.ts'
 import { Rewrites } from './rewrites.ts'
 import { type Offsite, readOffsite } from './offsite/store.ts'
 
@@ -59,6 +59,7 @@ export class Caretaker implements Upkeep {
   start(sql: ISql): void {
     const { signal } = this.#stopping
     const { backups } = this.#deps
+    const { data } = this.#config
     // A database that does not answer is logged by those who serve from it.
     const ignore = (): void => undefined
     this.#running = (async () => {
@@ -71,6 +72,8 @@ export class Caretaker implements Upkeep {
         await this.#tellCopy(sql).catch(ignore)
         await this.#lookAtMode(sql).catch(ignore)
         await this.#hostFault()
+        // A rebuild that ran at the start may have been killed since.
+        if (data !== null) await removeUndecided(data).catch(ignore)
         await this.#rewrites.look(sql, signal).catch(ignore)
         await backups.look(sql, signal).catch(ignore)
         await this.#tellKept(sql).catch(ignore)

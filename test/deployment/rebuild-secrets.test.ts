@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { copyFile, cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { copyFile, cp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { test } from 'node:test'
 import { localOptions } from '../../src/db/local/address.ts'
@@ -82,6 +82,16 @@ test("the data that a rebuild sets aside hides no vote's secrets", { skip: lack 
       await cp(join(folder.path, 'postgres', 'data'), join(copy, 'data'), { recursive: true })
     club.plenum = await folder.start(flags, both)
     for (const copy of copies) await assert.rejects(readdir(copy), { code: 'ENOENT' })
+  })
+
+  await t.test('a server removes the copy of a rebuild that is killed beside it', async () => {
+    const [made, copy] = [join(folder.around, 'copy'), join(folder.path, `postgres.half-${process.pid}`)]
+    // It was killed while it removed the copy, so only some files are left.
+    await cp(join(folder.path, 'postgres', 'data', 'base', '1'), join(made, 'data', 'base', '1'), {
+      recursive: true,
+    })
+    await rename(made, copy)
+    await until('it is gone', async () => !(await readdir(folder.path)).includes(basename(copy)))
   })
 
   await t.test('a backup with secrets in a former place is still remembered', async () => {

@@ -161,9 +161,9 @@ export async function runningServer(folder: string): Promise<number | null> {
   return pid > 0 && (await isServer(pid, folder)) ? pid : null
 }
 
-/** Whether a server has run on this folder, and none does now. */
+/** Whether this folder has data, and no server runs on it. */
 export async function hasStopped(folder: string): Promise<boolean> {
-  return (await exists(join(folder, 'data', 'postmaster.opts'))) && (await runningServer(folder)) === null
+  return (await exists(join(folder, 'data'))) && (await runningServer(folder)) === null
 }
 
 /** Whether the process that a lock file in `folder` names is its server, and not that of a folder of which this is a copy. */

@@ -11,7 +11,7 @@ import { makeLongVote } from '../../support/long-vote.ts'
 import { changeMember } from '../../support/organisers.ts'
 import { runPlenum } from '../../support/server.ts'
 import { until } from '../../support/until.ts'
-import { pressInMore, scrollAndPress } from '../../support/preparing.ts'
+import { pressInMore } from '../../support/preparing.ts'
 
 const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
 
@@ -298,6 +298,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await page.getByLabel('Rules and agenda').selectOption('Copy from Annual meeting (2099-03-14)')
     assert.equal(await page.getByLabel('Title').inputValue(), 'Annual meeting')
     assert.equal(await page.getByRole('checkbox', { name: 'Ada' }).isChecked(), true)
+    // It comes a moment later, and moves the button.
+    await page.getByRole('group', { name: 'Minutes to approve' }).waitFor()
     await scrollAndPress(page.getByRole('button', { name: 'Create the meeting' }))
     const board = page.locator('.facts > div').filter({ hasText: /^Board/ })
     assert.equal(await board.locator('dd').textContent(), 'Ada')

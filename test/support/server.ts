@@ -306,6 +306,7 @@ export function launch(args: string[], options: LaunchOptions): ChildProcess {
   const command = [
     ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [process.execPath]),
     ...(options.runtimeFlags ?? (isDeno ? denoPermissions : [])),
+    ...(isDeno && passedSockets.length > 0 ? ['--allow-ffi'] : []),
     ...(isDeno ? [] : cacheArguments(bundle)),
     bundle,
     ...args,

@@ -102,8 +102,7 @@ export type Visit = BrowserContextOptions & {
 }
 
 /** The browser logs these errors itself when a test has just killed the server or cut the network. */
-const lostConnection =
-  /WebSocket|net::ERR_(INTERNET_DISCONNECTED|CONNECTION_(REFUSED|RESET)|SOCKET_NOT_CONNECTED|EMPTY_RESPONSE)/
+const lostConnection = /WebSocket|net::ERR_(INTERNET_DISCONNECTED|CONNECTION_(REFUSED|RESET)|EMPTY_RESPONSE)/
 
 /**
  * Opens a page in a fresh browser profile. The test fails on console errors, such as policy violations, and on requests

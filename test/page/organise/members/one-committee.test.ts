@@ -17,7 +17,7 @@ test('a society has one committee, which follows its elections', { skip: noChrom
     organiser: 'Maureen',
   })
   const names = ['Derek', 'Maureen', 'Arthur', 'Priya', 'Kwame', 'Rosa']
-  const [derek, maureen, arthur, priya] = await club.addMembers(names.map((name) => ({ name })))
+  const [derek, maureen, arthur, priya, , rosa] = await club.addMembers(names.map((name) => ({ name })))
   const { id: committee } = await club.ok('POST', '/groups', {
     name: 'Committee',
     members: [derek, maureen, arthur, priya],
@@ -90,7 +90,7 @@ test('a society has one committee, which follows its elections', { skip: noChrom
       await see(page, 'committee-saved')
       await open(`table/${committee}`)
       const chair = page.getByLabel('Chaired by')
-      assert.equal(await chair.inputValue(), '')
+      await until('the new chair is proposed', async () => (await chair.inputValue()) === String(rosa))
       assert.deepEqual(await chair.locator('option').allInnerTexts(), [
         '–',
         'Arthur',

@@ -65,7 +65,7 @@ export class Association {
   env: Record<string, string> = {}
   /** Another build of the server, for the next start. */
   bundle: string | undefined
-  readonly #pages: Page[] = []
+  readonly pages: Page[] = []
 
   constructor(db: Database, origin: string, link: string) {
     this.db = db
@@ -169,7 +169,7 @@ export class Association {
     const { pathname, hash } = new URL(this.link)
     const mayComplain = /the server responded with a status of 4/
     const page = await openPage(t, browser, this.plenum, pathname + hash, { mayComplain, ...options })
-    this.#pages.push(page)
+    this.pages.push(page)
     await press(page.locator('button.main'))
     await page.locator('.top .tools > button').waitFor()
     if (place !== '') await page.goto(`${this.origin}/organise#${place}`)
@@ -178,7 +178,7 @@ export class Association {
 
   /** The pages go first, since one that is still loading would complain of the lost server. */
   async close(): Promise<void> {
-    await Promise.all(this.#pages.map((page) => page.context().close()))
+    await Promise.all(this.pages.map((page) => page.context().close()))
     await this.plenum.kill()
     await this.db.drop()
   }

@@ -107,6 +107,8 @@ suite('below the prefix of a proxy', { skip: noChromium || (!hasNginx && 'there 
     await changeTerms(desk)
     await press(radio(desk, 'Secret ballot'))
     await goOn(desk, 'Start the vote')
+    // The lines above the button change until the papers are handed out.
+    await desk.getByText('Nobody can see who has voted.').waitFor()
     await press(button(desk, 'Open the booth'))
     for (const page of [booth, ...phones, desk]) {
       await press(radio(page, 'Yes'))

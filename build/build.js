@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { buildConstants, htmlOf } from './constants.js'
 import { licencesOfBundle } from './licences.ts'
 import { buildProgram, withComment } from './program.js'
-import { checkPatches } from './check-patches.js'
+import { checkPatches, checkPatchesBundled } from './check-patches.js'
 
 // Arguments: [bundle file [file to write the list of its contents to]]
 const [, , bundle = 'dist/plenum.js', contents] = process.argv
@@ -11,6 +11,7 @@ const [, , bundle = 'dist/plenum.js', contents] = process.argv
 checkPatches()
 const { constants, pages, modules, parts, pageHash, standalone, metafiles } = await buildConstants()
 const { script, sourceMap, metafile } = await buildProgram({ constants })
+checkPatchesBundled(metafile)
 const inside = inOneFile([metafile, ...metafiles])
 
 await mkdir(dirname(bundle), { recursive: true })

@@ -67,6 +67,15 @@ sourceContract(
       })
     })
 
+    // The broker resets such a connection, which Deno reports only now and then.
+    test('the process outlives many refused passwords', async () => {
+      const wrong = `${url(place().broker.port, 'wrong')}?subject=plenum.a`
+      const reasons = await Promise.all(
+        Array.from({ length: 200 }, () => refusalOf(place().sources.open(wrong))),
+      )
+      assert.deepEqual(new Set(reasons), new Set(['the message bus refuses the user or the password']))
+    })
+
     /** Starts a server of its own, with a stream of all of `news.>`. Returns a function that makes URLs. */
     async function serverWith(t, settings, login, stream = {}) {
       const broker = await startNatsWith(`jetstream { store_dir: "FOLDER", domain: hub }\n${settings}`)

@@ -12,6 +12,7 @@ import { button, press } from '../support/in-sight.ts'
 import { said, stageAssembly, tab } from '../support/member-page.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { startPlenum } from '../support/server.ts'
+import { until } from '../support/until.ts'
 
 /** Builds a copy of the source that has one Ukrainian message. That language counts 21 as it counts 1. */
 async function buildWithLanguage(folder: string): Promise<string> {
@@ -53,7 +54,7 @@ suite('a language added by following docs/contributor/translating.md', { skip: n
     await press(tab(page, 'People'))
     await page.getByRole('searchbox').waitFor()
     // These come with a part that nothing else waits for.
-    await page.waitForFunction(`'uk/device' in pageTexts`)
+    await until('the last texts are there', () => page.evaluate<boolean>(`'uk/device' in pageTexts`), 30_000)
 
     const loaded = await page.evaluate<string[]>('Object.keys(pageTexts).sort()')
     const [step] = /Begin with the .*/.exec(await readFile('docs/contributor/translating.md', 'utf8'))

@@ -9,6 +9,7 @@ import { assertFits, said, stageAssembly, v1 } from '../../support/member-page.t
 import { checkerOf, draw, secretMotion, secretPollOf, stampOf } from '../../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../../support/server.ts'
 import { openTcpProxy } from '../../support/tcp-proxy.ts'
+import { until } from '../../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -116,7 +117,11 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     assert.doesNotMatch(asking.join(), new RegExp(`${meeting.key(1)}|^(cookie|referer):`, 'im'))
 
     // The browser has deleted its ballot by now, which must not look like a paper that somebody else drew.
-    await member.waitForFunction('!Object.keys(localStorage).some((name) => name.includes(":ballot."))')
+    await until(
+      'the ballot is forgotten',
+      () => member.evaluate<boolean>('!Object.keys(localStorage).some((name) => name.includes(":ballot."))'),
+      30_000,
+    )
     await press(countAll)
     await assertFits(member, 'secret-all-counted', said(member, all), counted)
     assert.deepEqual([await countAll.count(), await member.locator('.alarm').count()], [0, 0])

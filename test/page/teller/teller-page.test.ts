@@ -122,7 +122,11 @@ test('three tellers make the key, one loses the code, and the other two count', 
       first.getByText('Cem Aydın'),
     )
     await assertAccessible(first, 'waiting')
-    await first.waitForFunction('sessionStorage.length + localStorage.length === 0')
+    await until(
+      'nothing is stored',
+      () => first.evaluate<boolean>('sessionStorage.length + localStorage.length === 0'),
+      30_000,
+    )
   })
 
   await t.test('a code that is lost before the opening is replaced, and the vote opens', async () => {

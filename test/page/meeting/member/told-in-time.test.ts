@@ -7,6 +7,7 @@ import { assertAccessible, noChromium, openPage, servePages } from '../../../sup
 import { assertInSight, button, press, smallPhone } from '../../../support/in-sight.ts'
 import { makeLongVote } from '../../../support/long-vote.ts'
 import { assertFits, putSecretMotion, said, stageAssembly } from '../../../support/member-page.ts'
+import { until } from '../../../support/until.ts'
 
 suite('a member is told in time what costs their vote', { skip: noChromium }, async () => {
   const served = await servePages(() => ['-rate', '0'])
@@ -54,7 +55,11 @@ suite('a member is told in time what costs their vote', { skip: noChromium }, as
     await vote.cast(dora, 0)
     const page = await open(t, `${await vote.pathOf(dora)}/vote`)
     await assertInSight(page.getByText('Your vote is stored'), page.locator('main').getByText('Dora Lind'))
-    await page.waitForFunction(`document.title === 'Dora Lind – The roof'`)
+    await until(
+      'the title has followed',
+      () => page.evaluate<boolean>(`document.title === 'Dora Lind – The roof'`),
+      30_000,
+    )
   })
 
   test('a page whose secret ballot is gone after an upgrade asks for a reload, which brings the paper', async (t) => {

@@ -1,10 +1,16 @@
 // runner: deno
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { test } from 'node:test'
 import { jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { dialNats } from '../../src/edge/network/nats.ts'
 import { StreamReader } from '../../src/topic/sources/nats-stream.ts'
+import { makeCertificate } from '../support/certificate.ts'
 import { hasNats, startNats, startNatsWith } from '../support/nats-server.ts'
 import { hears, refusalOf, sourceContract, story } from '../support/source-contract.ts'
 import { startPlenum } from '../support/server.ts'
@@ -67,13 +73,41 @@ sourceContract(
       })
     })
 
-    // The broker resets such a connection, which Deno reports only now and then.
-    test('the process outlives many refused passwords', async () => {
-      const wrong = `${url(place().broker.port, 'wrong')}?subject=plenum.a`
-      const reasons = await Promise.all(
-        Array.from({ length: 200 }, () => refusalOf(place().sources.open(wrong))),
+    /** Deno reports the error that follows a refusal only now and then, so this tries many times. */
+    async function manyRefusals(address: string, options = {}): Promise<string[]> {
+      const refusal = () => refusalOf(place().sources.open(`${address}?subject=plenum.a`, options))
+      return [...new Set(await Promise.all(Array.from({ length: 100 }, refusal)))]
+    }
+
+    test('the process outlives refused passwords', async () => {
+      assert.deepEqual(await manyRefusals(url(place().broker.port, 'wrong')), [
+        'the message bus refuses the user or the password',
+      ])
+    })
+
+    test('the process outlives a broker that asks for a certificate', async (t) => {
+      const folder = await mkdtemp(join(tmpdir(), 'plenum-nats-'))
+      t.after(() => rm(folder, { recursive: true }))
+      const { cert, key } = makeCertificate(folder, 'ec', ['basicConstraints=critical,CA:FALSE'])
+      const broker = await startNatsWith(
+        `tls { cert_file: "${cert}", key_file: "${key}", ca_file: "${cert}", verify: true, timeout: 60 }`,
       )
-      assert.deepEqual(new Set(reasons), new Set(['the message bus refuses the user or the password']))
+      t.after(() => broker.stop())
+      const reasons = await manyRefusals(`tls://127.0.0.1:${broker.port}`, {
+        ca: await readFile(cert, 'utf8'),
+      })
+      for (const reason of reasons)
+        assert.match(reason, /bad ?certificate|certificate ?required|write E|reset/i)
+    })
+
+    test('the process outlives a port that is not NATS, and resets', async (t) => {
+      const other = createServer((socket) => {
+        socket.on('error', () => {}).write('220 mail\r\n', () => socket.resetAndDestroy())
+      })
+      await once(other.listen(0, '127.0.0.1'), 'listening')
+      t.after(() => other.close())
+      for (const reason of await manyRefusals(url(other.address().port)))
+        assert.match(reason, /unexpected response|reset/i)
     })
 
     /** Starts a server of its own, with a stream of all of `news.>`. Returns a function that makes URLs. */

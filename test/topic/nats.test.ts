@@ -6,6 +6,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import { jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { dialNats } from '../../src/edge/network/nats.ts'
@@ -101,8 +102,11 @@ sourceContract(
     })
 
     test('the process outlives a port that is not NATS, and resets', async (t) => {
-      const other = createServer((socket) => {
-        socket.on('error', () => {}).write('220 mail\r\n', () => socket.resetAndDestroy())
+      const other = createServer(async (socket) => {
+        socket.on('error', () => socket.destroy())
+        // A reset before the client knows that it is connected would take another path.
+        await wait(1000)
+        socket.write('220 mail\r\n', () => socket.resetAndDestroy())
       })
       await once(other.listen(0, '127.0.0.1'), 'listening')
       t.after(() => other.close())

@@ -6,7 +6,6 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import { jetstream, jetstreamManager } from '@nats-io/jetstream'
 import { connect } from '@nats-io/transport-node'
 import { dialNats } from '../../src/edge/network/nats.ts'
@@ -102,11 +101,10 @@ sourceContract(
     })
 
     test('the process outlives a port that is not NATS, and resets', async (t) => {
-      const other = createServer(async (socket) => {
+      const other = createServer((socket) => {
         socket.on('error', () => socket.destroy())
         // A reset before the client knows that it is connected would take another path.
-        await wait(1000)
-        socket.write('220 mail\r\n', () => socket.resetAndDestroy())
+        setTimeout(() => socket.write('220 mail\r\n', () => socket.resetAndDestroy()), 1000)
       })
       await once(other.listen(0, '127.0.0.1'), 'listening')
       t.after(() => other.close())

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
+import { digestText } from '../../../../src/meeting/parts/ballot/texts.ts'
+import { toldOf } from '../../../support/assembly.ts'
 import { noChromium, servePages } from '../../../support/browser.ts'
 import { assertInSight, laptop, press } from '../../../support/in-sight.ts'
 import { stageAssembly, tab } from '../../../support/member-page.ts'
@@ -9,14 +11,14 @@ suite('a member’s page on a laptop', { skip: noChromium }, async () => {
   const served = await servePages(() => ['-rate', '0'])
 
   async function attend(t, details: object) {
-    const { chairs, enter } = await stageAssembly(t, served, 3)
+    const { chair, chairs, enter } = await stageAssembly(t, served, 3)
     await chairs(
       { type: 'details', ...details },
       { type: 'item', kind: 'motion', title: 'Annual fee', text: 'The fee is 120.' },
       { type: 'open' },
       { type: 'goto', item: 1 },
     )
-    return { chairs, page: await enter(1, { viewport: laptop }) }
+    return { chair, chairs, page: await enter(1, { viewport: laptop }) }
   }
 
   test('gives its headings at most a sixth of the height', async (t) => {
@@ -38,9 +40,12 @@ suite('a member’s page on a laptop', { skip: noChromium }, async () => {
   })
 
   test('opens the minutes in the same tab, and has the check code again on the way back', async (t) => {
-    const { page, chairs } = await attend(t, { place: 'The shed' })
+    const { page, chair, chairs } = await attend(t, { place: 'The shed' })
     await chairs({ type: 'finish' })
-    const code = await page.locator('.check-code code').textContent()
+    // Until the final seal comes, the page shows the code of the one before.
+    const end = await chair.line('This meeting is now finished')
+    const code = digestText((await toldOf(chair, 'seal', ({ line }) => line >= end.id)).hash)
+    await page.locator('.check-code').getByText(code).waitFor({ state: 'attached' })
     await press(page.getByRole('link', { name: 'Read the minutes' }))
     await page.waitForURL(/minutes\?form=short$/)
     await page.goBack()

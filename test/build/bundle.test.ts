@@ -86,6 +86,19 @@ suite('the bundle', { concurrency: 4 }, () => {
     await assert.rejects(check(), /index\.js is not as patches\/postgres\+4\.4\.0\.patch leaves it/)
   })
 
+  test(
+    'the build refuses a patch that it leaves out',
+    { skip: isDeno && 'it is built with Node' },
+    async () => {
+      const inputs = JSON.stringify({ 'node_modules/postgres/src/index.js': {} })
+      const check = `import("./build/check-patches.js").then((m) => m.checkPatchesBundled({ inputs: ${inputs} }))`
+      await assert.rejects(
+        run(process.execPath, ['--eval', check], { cwd: root }),
+        /patches\/@hono\S+ changes node_modules\S+, which is not in the bundle/,
+      )
+    },
+  )
+
   test('the bundle runs alone in a folder, under any name', async (t) => {
     const fixture = await openServerFixture(t)
     const base = await folder(t)

@@ -94,6 +94,7 @@ suite('a board’s offices, and the end of an evening', { skip }, async () => {
     await press(button(phone, /^Stand/))
     await assertInSight(phone.getByText('you are standing'))
     assert.equal(await phone.locator('#panel-now').getByText('Hana').count(), 0)
+    await lookAt(chair, 'declined-seat-desk')
     await scrollAndPress(button(chair, 'Record that Hana accepts'))
     await phone
       .getByText(/Gus.*Hana/)

@@ -106,6 +106,27 @@ suite('a press that waits on the line while a colleague acts', { skip }, async (
       await assertInSight(desk.chair.getByText(/payable/).first())
     })
 
+  test('the desk asks before it leaves out an amendment whose base a colleague has annulled', async (t) => {
+    const second = { ...amend('100', '150 for adults'), original: confirmingFirst.text }
+    const desk = await twoChairs(
+      t,
+      [fee],
+      amend('100', '150'),
+      ...carry(2),
+      confirmingFirst,
+      second,
+      ...carry(3),
+    )
+    await desk.colleague({ type: 'annul', poll: (await desk.polls())[0].id, reason: 'A slip' })
+    await desk.chair.getByText(/could not be worked in/).waitFor()
+    await press(button(desk.chair, 'Confirm the text'))
+    await assertInSight(desk.chair.getByRole('dialog').getByText(/^Amendment .* is not in this text$/))
+    await lookAt(desk.chair, 'amendment-lacking')
+    await confirm(desk.chair, 'Confirm it anyway')
+    await mainButton(desk.chair, 'Next: amendment 1.1 Fee: 100 → 150').waitFor()
+    assert.equal((await desk.stored())[0].text, original)
+  })
+
   test('an edited text ends with its confirmation, and brings back no annulled amendment', async (t) => {
     const desk = await twoChairs(
       t,
